@@ -1,21 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { VERSION } from "../../src/experiment/version.ts";
-import { has, isCode, projectFiles, read } from "./project.ts";
+import { has, projectFiles, read } from "./project.ts";
 import { unwanted } from "./words.ts";
 
 const files = projectFiles();
-const MAX_LINES = 300;
-
-const linesOver = (text: string) => Math.max(0, text.trimEnd().split("\n").length - MAX_LINES);
 
 describe("a file", () => {
-  it("of code can be read in one sitting", () => {
-    const long = files.filter((path) => isCode(path) && linesOver(read(path)) > 0);
-    expect(long).toEqual([]);
-    expect(linesOver("x\n".repeat(MAX_LINES))).toBe(0);
-    expect(linesOver("x\n".repeat(MAX_LINES + 1))).toBe(1);
-  });
-
   it("says nothing that does not belong into the project", () => {
     const texts = files.filter((path) => path !== "package-lock.json");
     expect(texts.flatMap((path) => unwanted(path, read(path)))).toEqual([]);

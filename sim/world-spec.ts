@@ -41,6 +41,8 @@ export interface NodeSpec {
 export interface WorldSpec {
   readonly seed: string;
   readonly durationUs: number;
+  /** Metrics count from this instant on, µs; left out: from the start. The simulation does not read it. */
+  readonly warmupUs?: number;
   /** ms since the Unix epoch at virtual time 0. */
   readonly epochMs: number;
   readonly nodes: readonly NodeSpec[];

@@ -67,6 +67,13 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
       exclusiveMinimum: 0,
       optional: true,
     },
+    warmup: {
+      type: "quantity",
+      dimension: "time",
+      doc: "Warm-up period at the start of the run, part of `duration`. Metrics count only what follows it, and lifetime charges its energy once. It changes no digest. Left out: none.",
+      minimum: 0,
+      optional: true,
+    },
     epoch: {
       type: "text",
       doc: "Date and time at the start of the run (ISO 8601; without a time zone: UTC).",

@@ -11,6 +11,7 @@ import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.
 import { type MediumSpec, mediumOf, radioNamed } from "../../../sim/radio/media.ts";
 import type { ToldProtocols } from "../../../sim/radio/radio-model.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
+import { quantityText } from "../../scenario/quantity.ts";
 import type { Scenario, Settings } from "../../scenario/resolved.ts";
 import { audienceAssumptions, audienceWarnings, type BuiltAudience, buildAudience } from "../beliefs/built-audience.ts";
 import { rulesOf } from "../beliefs/limits.ts";
@@ -99,6 +100,7 @@ export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scena
   const well = {
     seed,
     durationUs,
+    ...warmupOf(settings, durationUs),
     epochMs: settings.epochMs,
     nodes,
     medium: plan.medium,
@@ -252,6 +254,17 @@ function planOf(settings: Settings, site: Site & SensingNodes, text: FileTexts):
   }
   const { pathLoss, loss } = channel;
   return buildRadio({ ...common, placement, pathLoss, loss, radio, ...radioNodes });
+}
+
+/** @throws SetupError where the warm-up leaves nothing to measure */
+function warmupOf({ warmup = 0 }: Settings, durationUs: number): Pick<WorldSpec, "warmupUs"> {
+  if (warmup < durationUs) return warmup === 0 ? {} : { warmupUs: warmup };
+  throw new SetupError(
+    ["warmup"],
+    quantityText("time", warmup),
+    `less than the duration, ${quantityText("time", durationUs)}`,
+    "the warm-up is part of the run and nothing would be measured: shorten warmup or lengthen duration",
+  );
 }
 
 function durationOf(settings: Settings, sensor: Sensor): number {

@@ -43,12 +43,13 @@ function declaredOf(rows: Rows, metric: MetricName, row: MetricRow): readonly De
       per === undefined ? part : (metrics) => share(part(metrics), numberIn(metrics, per as MetricName));
     return [{ ...row, metric, pick }];
   }
-  const counts = (metrics: Metrics) => metrics[metric] as { readonly [name: string]: number };
+  // Stored results lack the metrics that were added since.
+  const counts = (metrics: Metrics) => (metrics[metric] ?? {}) as { readonly [name: string]: number };
   return rows.names(counts).map((name) => ({
     ...row,
     metric,
     label: `${label}: ${name}`,
-    pick: (metrics) => counts(metrics)[name] ?? 0,
+    pick: (metrics) => counts(metrics)[name] ?? (row.as === "number" ? null : 0),
   }));
 }
 

@@ -45,7 +45,8 @@ export function compare(result: RunResult): Comparison {
     ...ifKnown("Solar panels", "harvestedJ", "lowestCharge", "downS"),
     silence(rows),
     ...settingUp(rows),
-    ...ifKnown("Keeping step", "orderParameter", "lockTimeS", "residualJitterUs"),
+    ...ifKnown("Alignment", "alignedShare", "alignTimeS", "alignmentError", "alignmentErrorByHops"),
+    ...ifKnown("Phase locking", "orderParameter", "lockTimeS", "residualJitterUs", "lockedShare"),
     ...ifKnown("After the last fault", "recoveryS", "unheardAfterFaults"),
   ];
   return { protocols, reference, sections: [inShort(rows), ...sections] };
@@ -75,6 +76,7 @@ function missedInShort(rows: Rows): readonly Row[] {
 
 /** Facts that other rows tell already. */
 const TOLD_ELSEWHERE = [
+  "alignment-error",
   "duplicate",
   "forwarded",
   "message-sent",

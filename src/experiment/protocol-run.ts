@@ -7,8 +7,10 @@ import { NOT_A_MEMBER } from "./build/audience.ts";
 import type { BuiltProtocol } from "./build/protocol.ts";
 import type { BuiltWorld } from "./build/world.ts";
 import { Invariants } from "./invariants/invariants.ts";
+import { AlignmentRecord } from "./metrics/alignment.ts";
 import { CoherenceRecord } from "./metrics/coherence.ts";
 import { computed } from "./metrics/declaration.ts";
+import { ALIGNMENT } from "./metrics/declared/alignment.ts";
 import { COHERENCE } from "./metrics/declared/coherence.ts";
 import { DELIVERY } from "./metrics/declared/delivery.ts";
 import { ENERGY } from "./metrics/declared/energy.ts";
@@ -78,11 +80,21 @@ export function* protocolRun(
   const beliefs = new BeliefRecord(names, audience.judged);
   const coherence = new CoherenceRecord(spec.nodes.length);
   const setUp = new SetUpRecord(spec.nodes.length, one.protocol);
+  const alignment = new AlignmentRecord(spec.nodes.length, gateways);
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members);
   const more = [seen, recovery].filter((one) => one !== undefined);
   const isMember = (node: number) => members[node] !== NOT_A_MEMBER;
   const invariants = isChecked === true ? new Invariants(spec, one.protocol, isMember) : undefined;
-  const watchers = [record, beliefs, coherence, setUp, ...more, ...(invariants?.observers ?? []), ...observers];
+  const watchers = [
+    record,
+    beliefs,
+    coherence,
+    setUp,
+    alignment,
+    ...more,
+    ...(invariants?.observers ?? []),
+    ...observers,
+  ];
   const world = new World(instruments?.begin(spec) ?? spec, one.protocol, watchers, one.changes);
   invariants?.begin(world);
   if (world.carrier.isDriven)
@@ -120,6 +132,7 @@ export function* protocolRun(
         ...judgement.metrics,
         ...computed(COHERENCE, coherence),
         ...computed(SET_UP, setUp),
+        ...computed(ALIGNMENT, { alignment, network: world.network }),
         ...computed(RECOVERY, recovery?.of(world) ?? NO_FAULTS),
       },
       ...(judgement.alarms && { alarms: judgement.alarms }),

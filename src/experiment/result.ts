@@ -6,6 +6,7 @@ import type { DrawnFault } from "./drawn-fault.ts";
 import type { CheckedExpectation } from "./expect/checked.ts";
 import type { Violation } from "./invariants/violation.ts";
 import type { MetricsOf } from "./metrics/declaration.ts";
+import type { ALIGNMENT } from "./metrics/declared/alignment.ts";
 import type { BELIEFS } from "./metrics/declared/beliefs.ts";
 import type { COHERENCE } from "./metrics/declared/coherence.ts";
 import type { DELIVERY } from "./metrics/declared/delivery.ts";
@@ -42,6 +43,7 @@ export interface Metrics
     BeliefMetrics,
     MetricsOf<typeof COHERENCE>,
     MetricsOf<typeof SET_UP>,
+    MetricsOf<typeof ALIGNMENT>,
     MetricsOf<typeof RECOVERY> {}
 
 /** One protocol's part of a result. */

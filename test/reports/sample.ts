@@ -70,11 +70,16 @@ export const mqttMetrics: Metrics = {
   orderParameter: null,
   lockTimeS: null,
   residualJitterUs: null,
+  lockedShare: null,
   setUp: { frames: 0, bytes: 0, airtimeS: 0 },
   alignmentS: null,
   alignmentResidual: null,
   joinS: null,
   unjoined: null,
+  alignedShare: null,
+  alignTimeS: null,
+  alignmentError: null,
+  alignmentErrorByHops: {},
 };
 
 export const resonanceMetrics: Metrics = {

@@ -1,6 +1,7 @@
 /** All metrics as data, in the order in which results hold them. A new one is a declaration in its group's file. */
 import type { Metrics } from "../result.ts";
 import type { MetricDescription } from "./declaration.ts";
+import { ALIGNMENT } from "./declared/alignment.ts";
 import { BELIEFS } from "./declared/beliefs.ts";
 import { COHERENCE } from "./declared/coherence.ts";
 import { DELIVERY } from "./declared/delivery.ts";
@@ -24,5 +25,6 @@ export const METRICS: { readonly [name in MetricName]: MetricDescription } = {
   ...BELIEFS,
   ...COHERENCE,
   ...SET_UP,
+  ...ALIGNMENT,
   ...RECOVERY,
 };

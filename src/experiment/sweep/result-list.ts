@@ -130,7 +130,7 @@ function placesOf(stored: readonly string[]): readonly Place[] {
       return METRIC_COLUMNS.filter(({ metric }) => metric === name).map((one) => place(one, Number.NaN));
     }
     const counted = stored.filter((path) => path.startsWith(`${name}.`)).sort();
-    return counted.map((path) => place(metricColumn(path)!, 0));
+    return counted.map((path) => place(metricColumn(path)!, name === "alignmentErrorByHops" ? Number.NaN : 0));
   });
   for (const name of Object.keys(METRICS)) indices.delete(name); // a whole group that was null
   const unknown = [...indices.keys()].sort();

@@ -50,6 +50,11 @@ const NEWER = [
   "directDelayS",
   "joinS",
   "unjoined",
+  "lockedShare",
+  "alignedShare",
+  "alignTimeS",
+  "alignmentError",
+  "alignmentErrorByHops",
 ];
 
 describe("the metrics declared", () => {

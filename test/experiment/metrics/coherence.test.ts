@@ -20,7 +20,12 @@ describe("the record of coherence", () => {
   it("tells nothing of nodes without a rhythm", () => {
     const record = new CoherenceRecord(3);
     record.look(1);
-    expect(computed(COHERENCE, record)).toEqual({ orderParameter: null, lockTimeS: null, residualJitterUs: null });
+    expect(computed(COHERENCE, record)).toEqual({
+      orderParameter: null,
+      lockTimeS: null,
+      residualJitterUs: null,
+      lockedShare: null,
+    });
     expect(record.looks).toEqual([]);
   });
 

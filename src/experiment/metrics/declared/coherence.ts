@@ -8,7 +8,7 @@ export const COHERENCE = {
   orderParameter: {
     type: "number",
     isOptional: true,
-    doc: "how well the phases of nodes that keep a rhythm agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 in step, near 0 where phases are spread evenly; `null` where no rhythm is kept, as the next two",
+    doc: "how well the phases of nodes that keep a rhythm agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 where locked, near 0 where phases are spread evenly; `null` where no rhythm is kept, as the next three",
     of: ({ looks }) => looks.at(-1)?.orderParameter ?? null,
     rows: [{ label: "order parameter at the end", as: "number" }],
   },
@@ -16,9 +16,9 @@ export const COHERENCE = {
     type: "number",
     unit: "s",
     isOptional: true,
-    doc: "when 95 % of the living nodes were first in step by their own judgement; `null` where they never were",
+    doc: "when 95 % of the living nodes were first phase-locked by their own criterion; `null` where they never were",
     of: ({ lockedUs }) => (Number.isNaN(lockedUs) ? null : lockedUs / US_PER_S),
-    rows: [{ label: "in step after", as: "number" }],
+    rows: [{ label: "95 % locked after", as: "number" }],
   },
   residualJitterUs: {
     type: "number",
@@ -27,5 +27,12 @@ export const COHERENCE = {
     doc: "from then on, root of the mean square distance of the nodes' phases from their middle",
     of: ({ errors, squaresUs2 }) => (errors === 0 ? null : Math.sqrt(squaresUs2 / errors)),
     rows: [{ label: "jitter afterwards", as: "number" }],
+  },
+  lockedShare: {
+    type: "number",
+    isOptional: true,
+    doc: "share of the living nodes that are phase-locked at the end, by their own criterion",
+    of: ({ looks }) => looks.at(-1)?.inStepShare ?? null,
+    rows: [{ label: "nodes locked at the end", as: "percent" }],
   },
 } as const satisfies Declarations<CoherenceRecord>;

@@ -1,0 +1,83 @@
+/** The true error of each node's alignment, which the simulator knows and the node does not. */
+import type { Fact } from "../../../sim/host.ts";
+import type { Observer } from "../../../sim/observer.ts";
+import { quantilesOf } from "./column.ts";
+import type { Quantiles } from "./quantities.ts";
+
+/** The network counts as aligned once this share of its living nodes is, as for phase locking. */
+const ALIGNED_SHARE = 0.95;
+
+export class AlignmentRecord implements Observer {
+  /** Whether the protocol aligns embedding spaces at all. */
+  isUsed = false;
+  /** When the network was first aligned, or NaN. */
+  alignedUs = Number.NaN;
+  /** Cosine error of each node's rotation; NaN where it has none. */
+  private readonly errors: Float64Array;
+  private readonly isAligned: Uint8Array;
+  private readonly isDead: Uint8Array;
+  private readonly gateways: ReadonlySet<number>;
+  private aligned = 0;
+  private alive: number;
+
+  /** @param gateways they define the common space, and are not counted */
+  constructor(nodes: number, gateways: ReadonlySet<number>) {
+    this.errors = new Float64Array(nodes).fill(Number.NaN);
+    this.isAligned = new Uint8Array(nodes);
+    this.isDead = new Uint8Array(nodes);
+    this.gateways = gateways;
+    this.alive = nodes - gateways.size;
+  }
+
+  noted(node: number, fact: Fact, atUs: number, error?: number, limit?: number): void {
+    if (fact === "aligning") {
+      this.isUsed = true;
+      this.set(node, Number.NaN, false);
+    } else if (fact === "alignment-error") {
+      this.set(node, error!, error! < limit!);
+      if (Number.isNaN(this.alignedUs) && this.aligned >= ALIGNED_SHARE * this.alive) this.alignedUs = atUs;
+    }
+  }
+
+  died(node: number): void {
+    if (this.gateways.has(node) || this.isDead[node] === 1) return;
+    this.isDead[node] = 1;
+    this.alive--;
+    this.set(node, Number.NaN, false);
+  }
+
+  booted(node: number): void {
+    if (this.isDead[node] === 0) return;
+    this.isDead[node] = 0;
+    this.alive++;
+  }
+
+  /** Share of the living nodes that are aligned now; `null` where nothing is aligned or none lives. */
+  get share(): number | null {
+    return this.isUsed && this.alive > 0 ? this.aligned / this.alive : null;
+  }
+
+  /** Distribution of the errors of the nodes that have a rotation now. */
+  errorQuantiles(): Quantiles | null {
+    return quantilesOf(this.errors.filter((error) => !Number.isNaN(error)));
+  }
+
+  /** The mean error by distance from the gateway. @param nextHop a node's parent in the routing tree */
+  errorByHops(nextHop: (node: number) => number | undefined): { readonly [hops: string]: number } {
+    const sums = new Map<number, { sum: number; count: number }>();
+    this.errors.forEach((error, node) => {
+      if (Number.isNaN(error)) return;
+      let hops = 0;
+      for (let at = nextHop(node); at !== undefined; at = nextHop(at)) hops++;
+      const { sum = 0, count = 0 } = sums.get(hops) ?? {};
+      if (hops > 0) sums.set(hops, { sum: sum + error, count: count + 1 });
+    });
+    return Object.fromEntries([...sums].map(([hops, { sum, count }]) => [hops, sum / count]));
+  }
+
+  private set(node: number, error: number, isAligned: boolean): void {
+    this.errors[node] = error;
+    this.aligned += Number(isAligned) - this.isAligned[node];
+    this.isAligned[node] = Number(isAligned);
+  }
+}

@@ -1,7 +1,8 @@
 /** What a word asks `resonance list` for. Catalogues are loaded only when asked for. */
+import type { Parameters } from "../../sim/base/parameters.ts";
 import { didYouMean } from "../scenario/fault.ts";
-import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./catalogue.ts";
-import { isNamedBy, type SettingRow, settingRows } from "./settings.ts";
+import { type Catalogue, type CatalogueName, catalogueNames, fullPathOf, SINGULARS } from "./catalogue.ts";
+import { isNamedBy, type SettingRow, searchableRows, settingRows } from "./settings.ts";
 
 /** What a catalogue holds. */
 export async function loadCatalogue(name: CatalogueName): Promise<Catalogue> {
@@ -9,17 +10,26 @@ export async function loadCatalogue(name: CatalogueName): Promise<Catalogue> {
   return sections[name];
 }
 
+/** Selects kinds and settings. */
+export interface Query {
+  /** The rows of a kind that are looked at. */
+  rowsOf(parameters: Parameters): readonly SettingRow[];
+  isAsked(name: CatalogueName, kind: string, row: SettingRow): boolean;
+  /** Whether the name or description of a kind or a choice matches. */
+  isIn(...texts: readonly string[]): boolean;
+}
+
 /** What a word asks for: catalogues, single kinds of them, or these kinds' settings; or what might have been meant. */
 export type Asked =
   | {
       readonly ok: true;
       readonly catalogues: { readonly [name in CatalogueName]?: Catalogue };
-      /** By catalogue and kind, the settings that were asked for; `undefined`: all. */
-      readonly isAsked?: (name: string, kind: string, row: SettingRow) => boolean;
+      /** `undefined`: the kinds are shown in full. */
+      readonly query?: Query;
     }
   | { readonly ok: false; readonly hint: string | undefined };
 
-/** What a word stands for: a catalogue in plural or singular, else kinds of that name, else settings and their choices. */
+/** What a word stands for: a catalogue in plural or singular, else kinds or settings of that name, else a search. */
 export async function askedFor(word: string): Promise<Asked> {
   const name = catalogueNames.find((one) => one === word || SINGULARS[one] === word);
   if (name !== undefined) return { ok: true, catalogues: { [name]: await loadCatalogue(name) } };
@@ -28,16 +38,40 @@ export async function askedFor(word: string): Promise<Asked> {
   if (holding.length > 0) {
     return { ok: true, catalogues: Object.fromEntries(holding.map(([one, all]) => [one, kindIn(one, all, word)])) };
   }
-  const isAsked = (one: string, kind: string, row: SettingRow) => isNamedBy(word, row, ownersOf(one, kind));
-  const withSetting = all.flatMap(([one, catalogue]) => {
-    const kinds = Object.entries(catalogue).filter(([kind, { parameters = {} }]) =>
-      settingRows(parameters).some((row) => isAsked(one, kind, row)),
+  const isAsked: Query["isAsked"] = (one, kind, row) =>
+    isNamedBy(word, row, ownersOf(one, kind)) || row.choices?.some((choice) => choice.name === word) === true;
+  const isSetting = all.some(([one, catalogue]) =>
+    Object.entries(catalogue).some(([kind, { parameters = {} }]) =>
+      settingRows(parameters).some((row) => isNamedBy(word, row, ownersOf(one, kind))),
+    ),
+  );
+  const query: Query = isSetting ? { isAsked, rowsOf: settingRows, isIn: () => false } : searchFor(word);
+  const found = all.flatMap(([one, catalogue]) => {
+    const kinds = Object.entries(catalogue).filter(
+      ([kind, entry]) =>
+        query.isIn(kind, entry.summary) ||
+        query.rowsOf(entry.parameters ?? {}).some((row) => query.isAsked(one, kind, row)),
     );
     return kinds.length === 0 ? [] : [[one, Object.fromEntries(kinds)] as const];
   });
-  if (withSetting.length > 0) return { ok: true, catalogues: Object.fromEntries(withSetting), isAsked };
+  if (found.length > 0) return { ok: true, catalogues: Object.fromEntries(found), query };
   const known = [...catalogueNames, ...Object.values(SINGULARS), ...all.flatMap(([, one]) => Object.keys(one))];
   return { ok: false, hint: didYouMean(word, known) };
+}
+
+/** Searches the names and descriptions of kinds, settings and choices, ignoring case and hyphens. */
+function searchFor(word: string): Query {
+  const fold = (text: string) => text.toLowerCase().replace(/\p{Dash_Punctuation}/gu, "");
+  const wanted = fold(word).trim();
+  const isIn = (...texts: readonly string[]) => wanted !== "" && texts.some((text) => fold(text).includes(wanted));
+  return {
+    rowsOf: searchableRows,
+    isAsked: (name, kind, { path, doc, choices = [] }) =>
+      // A single word in a section's name would otherwise match all of its settings.
+      isIn(word.includes(".") ? fullPathOf(name, kind, path) : path, doc) ||
+      choices.some((choice) => isIn(choice.name, choice.doc ?? "")),
+    isIn,
+  };
 }
 
 /** A kind, with the settings that all kinds of its catalogue have, where these stand by themselves. */

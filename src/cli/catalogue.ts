@@ -34,6 +34,7 @@ export const SINGULARS = {
   reporting: "reporting",
   faults: "fault",
   protocols: "protocol",
+  verdict: "verdict",
   studies: "study",
   units: "unit",
 } as const;
@@ -42,3 +43,31 @@ export type CatalogueName = keyof typeof SINGULARS;
 
 /** The names of everything that can be listed, in the order of a scenario file. */
 export const catalogueNames = Object.keys(SINGULARS) as readonly CatalogueName[];
+
+/** Where a catalogue's settings stand in a scenario file, if not under its singular. */
+const PLACES: { readonly [name in CatalogueName]?: string } = {
+  scenario: "",
+  nodes: "nodes",
+  boards: "nodes.board",
+  computers: "nodes.board",
+  accelerators: "nodes.accelerator",
+  parts: "nodes.draws",
+  placements: "nodes.placement",
+  links: "topology.link",
+  losses: "topology.link.loss",
+  faults: "faults",
+  units: "",
+};
+
+/** The path from a scenario's root to a kind's settings; empty at the root, and for what is no setting. */
+export function placeOf(name: CatalogueName, kind: string): string {
+  if (name === "protocols") return `protocols.${kind}`;
+  if (name === "studies") return kind;
+  return kind === "every topology" ? "topology" : (PLACES[name] ?? SINGULARS[name]);
+}
+
+/** The path from a scenario's root to one of a kind's settings. */
+export function fullPathOf(name: CatalogueName, kind: string, path: string): string {
+  const place = placeOf(name, kind);
+  return place === "" ? path : `${place}.${path}`;
+}

@@ -8,16 +8,15 @@ import * as Option from "effect/Option";
 import { isModulePath } from "../../sim/protocol/own/kind.ts";
 import { alternatives } from "../scenario/fault.ts";
 import { type Asked, askedFor, loadCatalogue } from "./asked.ts";
-import { catalogueNames, SINGULARS } from "./catalogue.ts";
+import { type Catalogue, type CatalogueName, catalogueNames, SINGULARS } from "./catalogue.ts";
 import { wrongInput } from "./failure.ts";
 import { ownModule } from "./own-module.ts";
 import { json } from "./scenario-options.ts";
-import type { SettingRow } from "./settings.ts";
 import { print, shown } from "./terminal.ts";
 
 const what = Argument.String("what").pipe(
   Argument.withDescription(
-    `What to list: ${catalogueNames.join(", ")}, one of their kinds, a setting, or a module of your own (default: all names)`,
+    `What to list: ${catalogueNames.join(", ")}, one of their kinds, a setting, a word to search for, or a module of your own (default: all names)`,
   ),
   Argument.optional,
 );
@@ -36,31 +35,31 @@ const listNames = Effect.fnUntraced(function* (json: boolean) {
   if (json) return yield* print(`${JSON.stringify(Object.fromEntries(names), undefined, 2)}\n`);
   const width = Math.max(...catalogueNames.map((name) => name.length));
   const lines = names.map(([name, kinds]) => `${name.padEnd(width)}  ${kinds.join(", ")}`);
-  return yield* print(`${lines.join("\n")}\n\nMore: resonance list sensors, resonance list csv\n`);
+  return yield* print(
+    `${lines.join("\n")}\n\nMore: resonance list sensors, resonance list csv; any other word is searched for\n`,
+  );
 });
 
 const listAsked = Effect.fnUntraced(function* (word: string, json: boolean) {
-  const { listed, listingText, settingsText } = yield* Effect.promise(() => import("./listing.ts"));
+  const { listed, listingText, selected, selectedText } = yield* Effect.promise(() => import("./listing.ts"));
   const asked = isModulePath(word) ? yield* listedModule(word) : yield* Effect.promise(() => askedFor(word));
   if (!asked.ok) {
     const hint = asked.hint === undefined ? "" : ` ${asked.hint.replace(/^d/u, "D")}`;
-    const sentence = `There is no ${JSON.stringify(word)} to list; there are ${alternatives(catalogueNames)}, their kinds and their settings.`;
+    const sentence = `There is no ${JSON.stringify(word)} to list, and no name or description contains it; there are ${alternatives(catalogueNames)}, their kinds and their settings.`;
     return yield* wrongInput(sentence + hint);
   }
-  const { isAsked } = asked;
-  const catalogues = Object.entries(asked.catalogues);
-  const shownOf = (name: string) => isAsked && ((kind: string, row: SettingRow) => isAsked(name, kind, row));
+  const { query } = asked;
+  const catalogues = Object.entries(asked.catalogues) as [CatalogueName, Catalogue][];
   if (json) {
     const document = Object.fromEntries(
-      catalogues.map(([name, catalogue]) => [name, listed(catalogue, shownOf(name))]),
+      catalogues.map(([name, catalogue]) => [name, query ? selected(name, catalogue, query) : listed(catalogue)]),
     );
     return yield* print(`${JSON.stringify(document, undefined, 2)}\n`);
   }
   const { width } = yield* shown;
   const texts = catalogues.map(([name, catalogue]) => {
-    const isShown = shownOf(name);
-    const text = isShown === undefined ? listingText(catalogue, width) : settingsText(catalogue, isShown, width);
-    return `${catalogues.length > 1 || isShown ? `Of ${name}:\n` : ""}${text}`;
+    const text = query ? selectedText(name, catalogue, query, width) : listingText(catalogue, width);
+    return `${catalogues.length > 1 || query ? `Of ${name}:\n` : ""}${text}`;
   });
   return yield* print(texts.join("\n"));
 });

@@ -1,7 +1,9 @@
 /** What `resonance list` shows, as text and as data. */
 import type { BoardRadios } from "../../models/board/board.ts";
 import { wrap } from "../../reports/text.ts";
-import type { Catalogue, CatalogueEntry } from "./catalogue.ts";
+import type { Parameters } from "../../sim/base/parameters.ts";
+import type { Query } from "./asked.ts";
+import { type Catalogue, type CatalogueEntry, type CatalogueName, fullPathOf, placeOf } from "./catalogue.ts";
 import { type SettingRow, settingRows } from "./settings.ts";
 
 /** A kind as data. Boards have figures instead of settings. */
@@ -15,28 +17,48 @@ export interface ListedKind {
   readonly facts?: { readonly [fact: string]: string };
 }
 
-/** Which settings of a kind are shown. */
-export type ShownSettings = (kind: string, row: SettingRow) => boolean;
-
-/** A catalogue as data. @param isShown left out: all settings */
-export function listed(catalogue: Catalogue, isShown: ShownSettings = () => true): readonly ListedKind[] {
+/** A catalogue as data. @param settingsOf left out: all settings */
+export function listed(
+  catalogue: Catalogue,
+  settingsOf: (parameters: Parameters, kind: string) => readonly SettingRow[] = (parameters) => settingRows(parameters),
+): readonly ListedKind[] {
   return Object.entries(catalogue).map(([kind, entry]) => ({
     kind,
     summary: entry.summary,
     ...(entry.source !== undefined && { source: entry.source }),
-    settings: settingRows(entry.parameters ?? {}).filter((row) => isShown(kind, row)),
+    settings: settingsOf(entry.parameters ?? {}, kind),
     figures: figuresOf(entry),
     ...(entry.facts !== undefined && { facts: entry.facts }),
   }));
 }
 
-/** Settings of a catalogue's kinds as text, without what else there is to say of the kinds. */
-export function settingsText(catalogue: Catalogue, isShown: ShownSettings, width: number): string {
-  const blocks = listed(catalogue, isShown).map(({ kind, settings }) => {
-    const lines = settings.flatMap((row) => settingText(row, width - 2));
+/** A catalogue as data, with only the settings that a query selects, each with its path from the scenario's root. */
+export function selected(name: CatalogueName, catalogue: Catalogue, query: Query): readonly ListedKind[] {
+  return listed(catalogue, (parameters, kind) =>
+    query
+      .rowsOf(parameters)
+      .filter((row) => query.isAsked(name, kind, row))
+      .map((row) => ({ ...row, fullPath: fullPathOf(name, kind, row.path) })),
+  );
+}
+
+/** The same as text; a kind that matches in itself comes with its place in a scenario and its summary. */
+export function selectedText(name: CatalogueName, catalogue: Catalogue, query: Query, width: number): string {
+  const blocks = selected(name, catalogue, query).map(({ kind, summary, settings }) => {
+    const place = placeOf(name, kind);
+    const about = query.isIn(kind, summary)
+      ? ["", ...wrap(place === "" ? summary : `${place}: ${summary}`, width - 2, "    ")]
+      : [];
+    const lines = [...about, ...settings.flatMap((row) => settingText(narrowed(row, query), width - 2))];
     return [kind, ...lines.slice(1).map((line) => `  ${line}`.trimEnd())].join("\n");
   });
   return `${blocks.join("\n\n")}\n`;
+}
+
+/** Where some of a setting's choices match, the others need no explanation. */
+function narrowed(row: SettingRow, query: Query): SettingRow {
+  const choices = row.choices?.filter(({ name, doc = "" }) => query.isIn(name, doc)) ?? [];
+  return choices.length === 0 ? row : { ...row, choices };
 }
 
 /** A catalogue as text for a terminal of this width, ending with a newline. */
@@ -63,7 +85,7 @@ function settingText(row: SettingRow, width: number): readonly string[] {
   const source = row.source === undefined ? "" : ` Default from: ${row.source}.`;
   return [
     "",
-    ...wrap(`${row.path}${state}: ${row.expects}`, width, "    "),
+    ...wrap(`${row.fullPath ?? row.path}${state}: ${row.expects}`, width, "    "),
     ...wrap(`${where}${sentence(row.doc)}${source}`, width - 4).map((line) => `    ${line}`),
     ...(row.choices ?? []).flatMap(({ name, doc }) =>
       doc === undefined ? [] : wrap(`${name}: ${sentence(doc)}`, width - 6, "  ").map((line) => `      ${line}`),

@@ -87,6 +87,7 @@ export const sections: { readonly [name in CatalogueName]: Catalogue } = {
   reporting: kindsOf(settings.reporting),
   faults: faults(),
   protocols: knownCatalogues.protocols,
+  verdict: sectionOf("verdict", settings.verdict),
   studies: {
     sweep: { summary: STUDY_PARTS.sweep, ...STUDY_FORMS.sweep },
     repeat: { summary: STUDY_PARTS.repeat, ...STUDY_FORMS.repeat },

@@ -6,6 +6,8 @@ import { expectation } from "../scenario/expectation.ts";
 export interface SettingRow {
   /** As in a scenario file: "episode.every". */
   readonly path: string;
+  /** From the scenario's root: "sensor.episode.every". Only where settings were selected by a word. */
+  readonly fullPath?: string;
   /** What it depends on: the kind of another setting ("loss.kind = bernoulli"), or an optional group ("truth is given"). */
   readonly where?: string;
   readonly expects: string;
@@ -56,7 +58,33 @@ function rowsOfKinds(path: string, { catalogue }: Variant): readonly SettingRow[
   );
 }
 
-function rowOf(path: string, parameter: Exclude<Parameter, { type: "group" }>, where: string | undefined): SettingRow {
+/** The rows that a search covers: also groups themselves, and the settings inside each form of a setting. */
+export function searchableRows(parameters: Parameters, prefix = "", where?: string): readonly SettingRow[] {
+  return Object.entries(parameters).flatMap(([name, parameter]) => [
+    rowOf(prefix + name, parameter, where),
+    ...rowsInside(prefix + name, parameter, where),
+  ]);
+}
+
+function rowsInside(path: string, parameter: Parameter, where: string | undefined): readonly SettingRow[] {
+  const given = `${path} is given`;
+  switch (parameter.type) {
+    case "group":
+      return searchableRows(parameter.members, `${path}.`, parameter.optional ? given : where);
+    case "variant":
+      return Object.entries<Variant["catalogue"][string]>(parameter.catalogue).flatMap(([kind, { parameters }]) =>
+        searchableRows(parameters, `${path}.`, `${path}.kind = ${kind}`),
+      );
+    case "one-of":
+      return parameter.options.flatMap((option: Parameter) => rowsInside(path, option, given));
+    case "list":
+      return parameter.of.type === "group" ? rowsOfEntries(path, parameter.of) : [];
+    default:
+      return [];
+  }
+}
+
+function rowOf(path: string, parameter: Parameter, where: string | undefined): SettingRow {
   // Where a kind may be left out with all its settings, its default is only that of settings without a kind.
   const isLeftOut = parameter.type === "variant" && parameter.optional === true;
   const fallback = "default" in parameter && !isLeftOut ? parameter.default : undefined;
@@ -65,7 +93,7 @@ function rowOf(path: string, parameter: Exclude<Parameter, { type: "group" }>, w
     ...(where !== undefined && { where }),
     expects: expectation(parameter),
     ...(fallback !== undefined && { default: fallback }),
-    required: fallback === undefined && parameter.optional !== true,
+    required: fallback === undefined && parameter.optional !== true && parameter.type !== "group",
     doc: parameter.doc,
     ...(parameter.source !== undefined && { source: parameter.source }),
     ...choicesOf(parameter),
@@ -94,14 +122,10 @@ function kindsOf(catalogue: Variant["catalogue"]): readonly Choice[] {
 }
 
 /**
- * Whether a word names this setting, a group or kind that it belongs to, or one of its choices.
+ * Whether a word names this setting, or a group or kind that it belongs to.
  * @param owners what the path may begin with in front of the setting's own: "radio", "protocols.mqtt"
  */
-export function isNamedBy(word: string, { path, where, choices = [] }: SettingRow, owners: readonly string[]): boolean {
+export function isNamedBy(word: string, { path, where }: SettingRow, owners: readonly string[]): boolean {
   const asked = `.${word.replace(/\.kind$/u, "")}.`;
-  return (
-    owners.some((owner) => `.${owner}.${path}.`.includes(asked)) ||
-    where?.endsWith(`.kind = ${word}`) === true ||
-    choices.some(({ name }) => name === word)
-  );
+  return owners.some((owner) => `.${owner}.${path}.`.includes(asked)) || where?.endsWith(`.kind = ${word}`) === true;
 }

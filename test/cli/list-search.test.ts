@@ -1,0 +1,68 @@
+import { describe, expect, it } from "vitest";
+import { describe as described } from "../../sim/base/parameters.ts";
+import { catalogueNames, placeOf } from "../../src/cli/catalogue.ts";
+import type { ListedKind } from "../../src/cli/listing.ts";
+import { sections } from "../../src/cli/sections.ts";
+import { searchableRows } from "../../src/cli/settings.ts";
+import { scenarioDescription } from "../../src/scenario/description.ts";
+import { called } from "./call.ts";
+
+async function found(word: string): Promise<{ readonly [catalogue: string]: readonly ListedKind[] }> {
+  const { code, stdout } = await called("list", word, "--json");
+  expect(code).toBe(0);
+  return JSON.parse(stdout);
+}
+
+const pathsFound = async (word: string) =>
+  Object.values(await found(word)).flatMap((kinds) =>
+    kinds.flatMap(({ settings }) => settings.map((row) => row.fullPath)),
+  );
+
+describe("list WORD", () => {
+  it("finds a choice in the accelerators, encoders and packings that mention it", async () => {
+    expect((await found("ternary")).accelerators!.map(({ kind }) => kind)).toContain("tellme");
+    expect((await found("ternary")).accelerators!.map(({ kind }) => kind)).not.toContain("cpu");
+    const paths = await pathsFound("ternary");
+    expect(paths).toEqual(expect.arrayContaining(["nodes.accelerator", "encoder.form", "protocols.resonance.vector"]));
+    expect(paths).not.toContain("protocols.resonance.threshold");
+    const { stdout } = await called("list", "ternary");
+    for (const path of paths) expect(stdout).toContain(path);
+  });
+
+  it("ignores case and hyphens", async () => {
+    expect(await pathsFound("vframe")).toContain("protocols.inference.format");
+    for (const word of ["v-frame", "V-Frame", "VFRAME"]) expect(await found(word)).toEqual(await found("vframe"));
+  });
+
+  it("searches the descriptions of groups, and full paths", async () => {
+    expect(await pathsFound("semantic filter")).toContain("protocols.resonance.filter");
+    expect(await pathsFound("topology.link.loss")).toContain("topology.link.loss");
+    expect(await pathsFound("maymiss")).toEqual(["verdict.mayMiss"]);
+  });
+
+  it("does not search for the name of a setting", async () => {
+    expect(await pathsFound("security")).toEqual(["security"]);
+    expect((await pathsFound("Security")).length).toBeGreaterThan(0);
+  });
+
+  it.each(["xylophone", " ", "–", ".*"])("ends with 2 where %j matches nothing", async (word) => {
+    expect(await called("list", word)).toMatchObject({ code: 2, stdout: "" });
+  });
+
+  it("covers the settings inside each form of a setting", () => {
+    const members = described({ anchors: { type: "integer", doc: "How many." } });
+    const off = { type: "choice", doc: "Off.", options: ["none"] } as const;
+    const rows = searchableRows({
+      part: { type: "one-of", doc: "A part.", options: [off, { type: "group", doc: "On.", members }] },
+    });
+    expect(rows.map(({ path }) => path)).toEqual(["part", "part.anchors"]);
+  });
+
+  it("prints paths that scenarios have", () => {
+    const real = new Set(searchableRows(scenarioDescription.settings).map(({ path }) => path));
+    const places = catalogueNames
+      .filter((name) => name !== "protocols" && name !== "studies")
+      .flatMap((name) => Object.keys(sections[name]).map((kind) => placeOf(name, kind)));
+    expect(places.filter((place) => place !== "" && !real.has(place))).toEqual([]);
+  });
+});

@@ -67,6 +67,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "Routers and bases of Meshtastic use up no hop of what a favourite among them has passed on before (`favourites`).",
     "MeshCore's nodes at which people write have Bluetooth on for their phones, which takes more where that was measured.",
   ],
+  "0.5.0": ["`topology.link.loss` applies to radios over a topology from a file, where it was ignored."],
 };
 
 const order = new Intl.Collator("en", { numeric: true });
@@ -78,7 +79,9 @@ export function isNewer(version: string): boolean {
 
 /** What has changed in results since an earlier version, a sentence each; nothing where it is this one or a newer one. */
 export function changesSince(version: string): readonly string[] {
-  return Object.entries(CHANGES).flatMap(([since, changes]) => (order.compare(version, since) < 0 ? changes : []));
+  return Object.entries(CHANGES).flatMap(([since, changes]) =>
+    order.compare(version, since) < 0 && !isNewer(since) ? changes : [],
+  );
 }
 
 /** How the version that wrote something relates to this one; `undefined` where it is this one. @param what a file or folder */

@@ -1,6 +1,5 @@
 /** Checks that look at more than one setting. */
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
-import { describedRadio } from "./describe-radio.ts";
 import type { DecodedScenario } from "./description.ts";
 import { alternatives, inWords, type PlacedFault } from "./fault.ts";
 import { knownCatalogues } from "./known-catalogues.ts";
@@ -72,7 +71,7 @@ export function epochMsOf(text: string): number | undefined {
   return new Date(Date.parse(day)).toISOString().startsWith(day) ? ms : undefined;
 }
 
-/** Either a graph with links, or positions with radios; both only from files, where links decide, and places draw the map. */
+/** Either a graph with links or radios, or positions with radios; both only from files, where links decide, and places draw the map. */
 function checkPlace(root: { readonly [key: string]: unknown }): PlacedFault[] {
   const { nodes, topology } = root;
   const placement = isSettings(nodes) ? nodes.placement : undefined;
@@ -87,33 +86,21 @@ function checkPlace(root: { readonly [key: string]: unknown }): PlacedFault[] {
     const hint = "for example topology: { kind: line }";
     return [{ path: [], about: "value", found: inWords(topology), expected, hint }];
   }
-  const goesWith = hasPlacement ? "which goes with a placement" : "which goes with a topology";
-  const radio = isSettings(root.radio) ? root.radio.kind : root.radio;
-  const own = typeof radio === "string" && Object.hasOwn(radioCatalogue, radio) ? [radio] : [];
-  const radios = [...new Set([...Object.keys(radioCatalogue), ...own])];
-  const isFile = isSettings(topology) && topology.kind === "file";
-  const kinds = hasPlacement ? radios : isFile ? ["link", ...radios] : ["link"];
-  return checkRadioOf(root, kinds, goesWith);
+  return hasPlacement ? checkPlacedRadio(root) : checkNoChannel(root);
 }
 
-function checkRadioOf(
-  root: { readonly [key: string]: unknown },
-  kinds: readonly string[],
-  goesWith: string,
-): PlacedFault[] {
-  const { radio } = root;
-  const faults: PlacedFault[] = [];
-  const written = isSettings(radio) ? radio.kind : radio;
-  // What is no kind at all is a fault of its own.
-  if (typeof written === "string" && !kinds.includes(written) && Object.hasOwn(describedRadio.catalogue, written)) {
-    const path = isSettings(radio) ? ["radio", "kind"] : ["radio"];
-    faults.push({ path, about: "value", found: inWords(written), expected: `${alternatives(kinds)}, ${goesWith}` });
-  }
-  if (kinds.includes("link") && Object.hasOwn(root, "channel")) {
-    const expected = "no channel, since the links of a topology carry the frames";
-    faults.push({ path: ["channel"], about: "key", found: "a channel", expected });
-  }
-  return faults;
+function checkPlacedRadio({ radio }: { readonly [key: string]: unknown }): PlacedFault[] {
+  if (kindOf(radio) !== "link") return [];
+  const path = isSettings(radio) ? ["radio", "kind"] : ["radio"];
+  const expected = `${alternatives(Object.keys(radioCatalogue))}, which goes with a placement`;
+  return [{ path, about: "value", found: inWords("link"), expected }];
+}
+
+function checkNoChannel(root: { readonly [key: string]: unknown }): PlacedFault[] {
+  if (!Object.hasOwn(root, "channel")) return [];
+  const expected = "no channel, since the links of a topology carry the frames";
+  const hint = "for frame loss write topology.link: { kind: lossy, loss: 5 % }";
+  return [{ path: ["channel"], about: "key", found: "a channel", expected, hint }];
 }
 
 function checkProtocolNames({ protocols }: { readonly [key: string]: unknown }): PlacedFault[] {

@@ -27,7 +27,7 @@ const radios = {
 /** `radio`: how frames travel. Left out, it is `ieee802154` where nodes have a placement, else `link`. */
 export const describedRadio = setting({
   type: "variant",
-  doc: "How frames travel between nodes in range.",
+  doc: "How frames travel between nodes in range, or between neighbours in a topology.",
   catalogue: radios,
   default: "link",
 });

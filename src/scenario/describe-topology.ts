@@ -1,7 +1,14 @@
 /** The settings of `topology`: a graph of some kind, and what its links do to frames. */
 import { localNetworks } from "../../models/link/local-networks.ts";
-import { describe, setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
+import {
+  describe,
+  type Parameter,
+  type Parameters,
+  setting,
+  type VariantCatalogue,
+} from "../../sim/base/parameters.ts";
 import { withMembers } from "./catalogues.ts";
+import { parseQuantity } from "./quantity.ts";
 
 const LATENCY_SOURCE =
   "own definition: the longest IEEE 802.15.4 frame (133 bytes at 250 kbit/s take 4.26 ms) and its turnarounds, rounded up";
@@ -135,12 +142,27 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
   } as const;
 }
 
+/** The names of a resolved link's settings, other than its loss, that differ from their defaults. */
+export function changedLinkSettings({ kind, ...values }: { readonly kind: "ideal" | "lossy" }): string[] {
+  const { loss: _, ...parameters }: Parameters = describeLink({})[kind].parameters;
+  const isDefault = (value: unknown, parameter: Parameter) => {
+    const form: Parameter = parameter.type === "one-of" ? parameter.options[0] : parameter;
+    const written = "default" in parameter ? parameter.default : undefined;
+    const parsed = form.type === "quantity" ? parseQuantity(form.dimension, String(written)) : undefined;
+    // A fixed latency resolves to a pair.
+    return [value].flat().every((one) => one === (parsed?.ok ? parsed.value : written));
+  };
+  return Object.entries(values).flatMap(([name, value]) =>
+    name in parameters && !isDefault(value, parameters[name]!) ? [name] : [],
+  );
+}
+
 /** The settings that every topology has. */
 export function describeShared<L extends VariantCatalogue>(losses: L) {
   return describe({
     medium: {
       type: "choice",
-      doc: "Whether a node sends to one neighbour at a time, or one transmission reaches all of them.",
+      doc: "Whether a node sends to one neighbour at a time, or one transmission reaches all of them. With a radio it always reaches all.",
       options: ["point-to-point", "broadcast"],
       default: "point-to-point",
       source: "own definition: edges of a graph are links",
@@ -154,7 +176,7 @@ export function describeShared<L extends VariantCatalogue>(losses: L) {
     },
     link: {
       type: "variant",
-      doc: "What a link does to a frame.",
+      doc: "What a link does to a frame. With a radio only the loss of a lossy link applies.",
       catalogue: describeLink(losses),
       default: "ideal",
     },
@@ -165,7 +187,7 @@ export function describeShared<L extends VariantCatalogue>(losses: L) {
 export function describeTopology<T extends VariantCatalogue, L extends VariantCatalogue>(topologies: T, losses: L) {
   return setting({
     type: "variant",
-    doc: "Who is linked with whom, as a graph (instead of positions and a radio).",
+    doc: "Who is linked with whom, as a graph (instead of positions). With a radio, the edges decide who hears whom.",
     catalogue: withMembers(topologies, describeShared(losses)),
     optional: true,
   });

@@ -99,20 +99,12 @@ describe("a place that does not hold together is refused", () => {
       `a.yaml:3:16 radio.kind: found "link", expected ${RADIOS}, which goes with a placement.`,
     ],
     [
-      ["topology: ring", "radio: ieee802154"],
-      'a.yaml:3:8 radio: found "ieee802154", expected link, which goes with a topology.',
-    ],
-    [
-      ["topology: ring", "radio: { kind: ieee802154, listening: always-on }"],
-      'a.yaml:3:16 radio.kind: found "ieee802154", expected link, which goes with a topology.',
-    ],
-    [
       ["topology: ring", "radio: { listening: always-on }"],
       "a.yaml:3:10 radio.listening: found an unknown key, expected kind or txPower.",
     ],
     [
       ["topology: ring", "channel: { pathLoss: log-distance }"],
-      "a.yaml:3:1 channel: found a channel, expected no channel, since the links of a topology carry the frames.",
+      "a.yaml:3:1 channel: found a channel, expected no channel, since the links of a topology carry the frames. For frame loss write topology.link: { kind: lossy, loss: 5 % }.",
     ],
     [
       ["topology: ring", FIELD],

@@ -1,4 +1,4 @@
-/** Rows from links that were measured: who was not heard does not even disturb. */
+/** Rows from the edges of a graph: nodes that are not neighbours do not even interfere. */
 import type { Graph } from "../../../models/topology/topology.ts";
 import type { RadioRows } from "./radio-rows.ts";
 import { buildRows } from "./rows.ts";
@@ -15,13 +15,15 @@ export interface MeasuredField {
 }
 
 export function rowsOfLinks({ graph, receivedDbm, noiseDbm, lockThresholdDb }: MeasuredField): RadioRows {
+  // Nodes are visited in order and neighbour lists ascend, so a counter finds the reverse edge without a search.
+  const reverse = new Int32Array(graph.order);
   return buildRows({
     nodes: graph.order,
     noiseDbm,
     lockThresholdDb,
     pairsOf(node, add) {
       graph.neighbours[node].forEach((other, i) => {
-        if (other > node) add(other, receivedDbm[node][i], receivedDbm[other][graph.neighbours[other].indexOf(node)]);
+        if (other > node) add(other, receivedDbm[node][i], receivedDbm[other][reverse[other]++]);
       });
     },
   });

@@ -17,7 +17,7 @@ export function aboutIeee802154({
     ...aboutListening(listening),
     ...(loss.meanLoss > 0
       ? [
-          `Beside noise and interference, ${percent(loss.meanLoss)} % of all frames are lost on their way (channel.loss).`,
+          `Beside noise and interference, ${percent(loss.meanLoss)} % of all frames are lost on their way (channel.loss or topology.link.loss).`,
         ]
       : []),
     ...(errorRule === "ns3" ? ["The error rate ignores interference that ends within a chunk, as ns-3 does."] : []),

@@ -14,7 +14,7 @@ export function aboutLora(spec: LoraSpec): string[] {
     ...aboutListening(spec),
     ...(loss.meanLoss > 0
       ? [
-          `Beside noise and interference, ${Number((loss.meanLoss * 100).toPrecision(2))} % of all frames are lost on their way (channel.loss).`,
+          `Beside noise and interference, ${Number((loss.meanLoss * 100).toPrecision(2))} % of all frames are lost on their way (channel.loss or topology.link.loss).`,
         ]
       : []),
   ];

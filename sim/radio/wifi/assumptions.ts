@@ -13,6 +13,8 @@ export function aboutWifi({ rate, sleep, transmitPowerDbm, loss }: WifiSpec): st
     `Wi-Fi at 2.4 GHz, ${transmitPowerDbm} dBm, all frames at ${rate}, on one channel. Messages between neighbours travel by ESP-NOW, those of more than 250 bytes in several frames, packets of IP over the access point, which gateways are.`,
     SLEEP[sleep],
     "To join takes its time and the receiver's and processor's current; the frames that it takes are left out of the channel.",
-    ...(loss.meanLoss > 0 ? ["Beside noise and interference, frames are lost on their way (channel.loss)."] : []),
+    ...(loss.meanLoss > 0
+      ? ["Beside noise and interference, frames are lost on their way (channel.loss or topology.link.loss)."]
+      : []),
   ];
 }

@@ -1,16 +1,23 @@
-/** Radios over links that were measured: what a file says of them takes the place of distance and path loss. */
+/** Radios over a topology: its edges, and their qualities where a file has them, replace distance and path loss. */
 
 import type { MeasuredGraph } from "../../../models/topology/topology.ts";
 import { fromDecibel, toDecibel } from "../../../sim/base/maths.ts";
 import { rowsOfLinks } from "../../../sim/net/air/measured.ts";
-import type { PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
+import { aboveNoiseDb, type PhysicalLayer } from "../../../sim/net/air/physical-layer.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
-import { type RadioChoice, radioNamed } from "../../../sim/radio/media.ts";
+import { mediumOf, type RadioChoice, radioNamed } from "../../../sim/radio/media.ts";
 import type { RadioSite } from "../../../sim/radio/radio-site.ts";
 import type { QualityKind } from "../../files/site/quality.ts";
+import { changedLinkSettings } from "../../scenario/describe-topology.ts";
 import { drawnPlaces } from "./drawn-places.ts";
-import { namesOfGateways } from "./gateways.ts";
-import { buildGraph, type NetworkDemand, type NetworkPlan } from "./network.ts";
+import {
+  buildGraph,
+  buildLinkLoss,
+  checkConnected,
+  type LinkChoice,
+  type NetworkDemand,
+  type NetworkPlan,
+} from "./network.ts";
 import { planSite, type RadioSettings } from "./radio.ts";
 import { OVER_LINKS } from "./radio-field.ts";
 import { building, SetupError } from "./setup-error.ts";
@@ -22,48 +29,101 @@ const RATIOS_DB = [-60, 60] as const;
 const HALVINGS = 50;
 const AS_MEASURED =
   "Links are as loud as the topology's file says, whatever radio.txPower is. Nodes that are not listed as neighbours do not disturb each other either, which favours protocols that send more.";
+/**
+ * How far above the receiver's sensitivity an edge without a quality is, dB. Own choice: noise then loses no frame, every
+ * CCA threshold is exceeded (at most 10 dB, IEEE 802.15.4-2006, 6.9.9), and LoRaWAN's ADR has its margin (15 dB) at SF7.
+ */
+const LINK_MARGIN_DB = 30;
+const UNIFORM = `Neighbours in the topology receive each other ${LINK_MARGIN_DB} dB above their sensitivity, whatever radio.txPower is, so colliding frames are equally strong. Other nodes neither hear nor disturb each other, which favours protocols that send more.`;
+const ONLY_LOSS =
+  "Of topology.link only loss applies: bit rate, latency, headers, retries and queues are the radio's, and every neighbour hears a transmission, whatever topology.medium is.";
 
 export interface MeasuredDemand extends Omit<NetworkDemand, "transmitPowerDbm">, RadioSettings {}
 
-/** @throws SetupError where the file does not say how good links are */
+/** Received power on the edges of a graph. */
+interface EdgePowers {
+  /** The power, dBm, at which a vertex is received by its `i`th neighbour, given that neighbour's noise floor. */
+  receivedDbm(vertex: number, i: number, noiseDbm: number): number;
+  readonly assumptions: readonly string[];
+}
+
+/**
+ * Builds a network of radios that hear each other along the edges of a topology.
+ * @throws SetupError where the graph cannot be made, most nodes reach no gateway, or the radio's settings conflict
+ */
 export function buildMeasuredRadio(demand: MeasuredDemand): NetworkPlan {
-  const { names, gateways, radio, topology } = demand;
-  const gatewayNames = demand.gatewayNames ?? namesOfGateways(gateways, names);
-  const vertices = [
-    ...names.map((name) => ({ name, isGateway: false })),
-    ...gatewayNames.map((name) => ({ name, isGateway: true })),
-  ];
-  const graph: MeasuredGraph = buildGraph(demand, [...names, ...gatewayNames]);
-  const { measured } = graph;
-  if (measured === undefined) {
-    throw new SetupError(
-      ["topology"],
-      topology.kind === "file" ? "links of which nothing says how good they are" : `the topology ${topology.kind}`,
-      `links with a quality, where the radio is ${radio.kind}`,
-      "take kind: file with a loss, an SNR or an RSSI for each link; or radio: link",
-    );
-  }
+  const { radio, topology } = demand;
+  const { graph, vertices } = buildGraph(demand);
+  // Real meshes have isolated nodes, which get a warning.
+  if (topology.kind !== "file") checkConnected({ graph, vertices }, topology);
   // Each kind takes its own settings.
   const layer = building(["radio"], () => radioCatalogue[radio.kind].build(radio as never));
-  // Only a file has qualities.
-  const { snrBandwidth } = topology as { readonly snrBandwidth?: number };
-  const at = measured.kind === "snr" ? measuredAt(radio, layer, snrBandwidth) : undefined;
-  const addedDb = at?.addedDb ?? 0;
+  const powers = graph.measured === undefined ? uniformPowers(layer) : measuredPowers(graph.measured, demand, layer);
   const rowsOfSite = (): RadioSite["rowsOf"] => {
     let received: number[][] | undefined;
     return ({ noiseDbm, lockThresholdDb }) => {
-      // The radio of the settings asks first, and the file speaks of it; others at the site receive the same power.
-      received ??= measured.qualities.map((values, from) =>
-        values.map(
-          (value, i) => addedDb + receivedDbm(measured.kind, value, noiseDbm(graph.neighbours[from]![i]!), layer),
-        ),
+      // The scenario's radio asks first and fixes the powers; other radios at the site receive the same.
+      received ??= graph.neighbours.map((neighbours, from) =>
+        neighbours.map((to, i) => powers.receivedDbm(from, i, noiseDbm(to))),
       );
       return rowsOfLinks({ graph, receivedDbm: received, noiseDbm, lockThresholdDb });
     };
   };
-  const { positions, assumptions } = drawnPlaces(demand, graph, [...names, ...gatewayNames]);
-  const plan = planSite(demand, { vertices, positions, lost: OVER_LINKS, rowsOfSite });
-  return { ...plan, assumptions: [AS_MEASURED, ...(at === undefined ? [] : [at.assumption]), ...assumptions] };
+  const { positions, assumptions } = drawnPlaces(
+    demand,
+    graph,
+    vertices.map(({ name }) => name),
+  );
+  const loss = buildLinkLoss(topology.link);
+  const plan = planSite(demand, { vertices, positions, loss, lost: OVER_LINKS, rowsOfSite });
+  return {
+    ...plan,
+    warnings: [...plan.warnings, ...sleepingRelayWarnings(plan), ...unusedLinkWarnings(topology.link, radio)],
+    assumptions: [...powers.assumptions, ONLY_LOSS, ...assumptions],
+  };
+}
+
+function uniformPowers(layer: PhysicalLayer): EdgePowers {
+  const snrDb = aboveNoiseDb(layer, LINK_MARGIN_DB);
+  return { receivedDbm: (_vertex, _i, noiseDbm) => noiseDbm + snrDb, assumptions: [UNIFORM] };
+}
+
+function measuredPowers(
+  { kind, qualities }: NonNullable<MeasuredGraph["measured"]>,
+  { radio, topology }: MeasuredDemand,
+  layer: PhysicalLayer,
+): EdgePowers {
+  // Only a file has qualities.
+  const { snrBandwidth } = topology as { readonly snrBandwidth?: number };
+  const at = kind === "snr" ? measuredAt(radio, layer, snrBandwidth) : undefined;
+  const addedDb = at?.addedDb ?? 0;
+  return {
+    receivedDbm: (vertex, i, noiseDbm) => addedDb + receivedDbm(kind, qualities[vertex]![i]!, noiseDbm, layer),
+    assumptions: [AS_MEASURED, ...(at === undefined ? [] : [at.assumption])],
+  };
+}
+
+/** Warns of nodes whose edges all lead to receivers that sleep, as Wi-Fi stations do. */
+function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): string[] {
+  const medium = mediumOf(spec);
+  if (medium.sleepsUnasked === undefined) return [];
+  const { neighbours } = medium.reachability().graph;
+  const sensing = vertices.flatMap(({ isGateway }, vertex) => (isGateway ? [] : [neighbours[vertex]!]));
+  const cutOff = sensing.filter((others) => others.length > 0 && others.every((other) => medium.sleepsUnasked!(other)));
+  if (cutOff.length === 0) return [];
+  return [
+    `${cutOff.length} of ${sensing.length} nodes have only neighbours that sleep and do not relay, so their messages are lost: give them an edge to a gateway, or keep receivers on.`,
+  ];
+}
+
+/** Warns of link settings that the radio overrides. A default cannot be told from a setting that was left out. */
+function unusedLinkWarnings(link: LinkChoice, radio: RadioChoice): string[] {
+  const unused = link.kind === "switched" ? ["kind: switched"] : changedLinkSettings(link);
+  if (unused.length === 0) return [];
+  const paths = unused.map((key) => `topology.link.${key}`).join(", ");
+  return [
+    `Ignored with radio ${radio.kind}: ${paths}. The radio determines timing, headers, retries and queues (resonance list ${radio.kind}); of topology.link only loss applies.`,
+  ];
 }
 
 function receivedDbm(kind: QualityKind, value: number, noiseDbm: number, layer: PhysicalLayer): number {

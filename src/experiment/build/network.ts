@@ -73,33 +73,17 @@ export interface NetworkDemand {
   readonly text: (path: string) => string;
 }
 
+/** A topology's graph, and the node or gateway at each vertex. */
+export interface PopulatedGraph {
+  readonly graph: MeasuredGraph;
+  readonly vertices: readonly Vertex[];
+}
+
 /** @throws SetupError where the graph cannot be made or is not connected */
 export function buildNetwork(demand: NetworkDemand): NetworkPlan {
-  const { topology, names, gateways } = demand;
-  const gatewayNames = demand.gatewayNames ?? namesOfGateways(gateways, names);
-  const graph = buildGraph(demand, [...names, ...gatewayNames]);
-  const places =
-    topology.kind === "file" ? lastVertices(graph, gateways) : gatewayPlaces(graph, gateways, topology.gateway);
-  let node = 0;
-  let gateway = 0;
-  const vertices = Array.from({ length: graph.order }, (_, vertex) =>
-    places.has(vertex) ? { name: gatewayNames[gateway++], isGateway: true } : { name: names[node++], isGateway: false },
-  );
-  const medium = mediumOf(graph, topology, demand.transmitPowerDbm);
-  const apart = unreachableName(
-    graph,
-    vertices.map(({ name }) => name),
-  );
-  if (apart !== undefined) {
-    throw new SetupError(
-      ["topology"],
-      `a network in pieces: no path leads from ${vertices[0].name} to ${apart}`,
-      "a network in which every node can reach every other",
-      topology.kind === "file"
-        ? "add the links that are missing, or take out the nodes that are apart"
-        : "add links or enlarge the radius, or try another seed",
-    );
-  }
+  const { graph, vertices } = buildGraph(demand);
+  const medium = mediumOf(graph, demand.topology, demand.transmitPowerDbm);
+  checkConnected({ graph, vertices }, demand.topology);
   const drawn = drawnPlaces(
     demand,
     graph,
@@ -108,15 +92,39 @@ export function buildNetwork(demand: NetworkDemand): NetworkPlan {
   return { vertices, medium, ...drawn, warnings: [] };
 }
 
-/** The graph of a topology over these names. @throws SetupError where it cannot be made */
-export function buildGraph(
-  { topology, seed, text }: Pick<NetworkDemand, "topology" | "seed" | "text">,
-  names: readonly string[],
-): MeasuredGraph {
-  const model = topologyCatalogue[topology.kind];
-  const context = { order: names.length, random: setupStream(seed, "topology"), text, names };
+/** Builds a topology's graph and places the gateways in it. @throws SetupError where it cannot be made */
+export function buildGraph(demand: Omit<NetworkDemand, "transmitPowerDbm">): PopulatedGraph {
+  const { topology, seed, text, names, gateways } = demand;
+  const gatewayNames = demand.gatewayNames ?? namesOfGateways(gateways, names);
+  const all = [...names, ...gatewayNames];
+  const context = { order: all.length, random: setupStream(seed, "topology"), text, names: all };
   // The settings were decoded by this kind's own description.
-  return building(["topology"], () => model.build(topology as never, context));
+  const graph = building(["topology"], () => topologyCatalogue[topology.kind].build(topology as never, context));
+  const places =
+    topology.kind === "file" ? lastVertices(graph, gateways) : gatewayPlaces(graph, gateways, topology.gateway);
+  let node = 0;
+  let gateway = 0;
+  const vertices = Array.from({ length: graph.order }, (_, vertex) =>
+    places.has(vertex) ? { name: gatewayNames[gateway++], isGateway: true } : { name: names[node++], isGateway: false },
+  );
+  return { graph, vertices };
+}
+
+/** @throws SetupError where the graph is not connected */
+export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: TopologyChoice): void {
+  const apart = unreachableName(
+    graph,
+    vertices.map(({ name }) => name),
+  );
+  if (apart === undefined) return;
+  throw new SetupError(
+    ["topology"],
+    `a network in pieces: no path leads from ${vertices[0].name} to ${apart}`,
+    "a network in which every node can reach every other",
+    kind === "file"
+      ? "add the links that are missing, or take out the nodes that are apart"
+      : "add links or enlarge the radius, or try another seed",
+  );
 }
 
 /** In a file, edges name the nodes and then the gateways. */
@@ -135,7 +143,7 @@ function mediumOf(graph: MeasuredGraph, { medium, link }: TopologyChoice, transm
     latencyUs: link.latency,
     bitRate: bitRate === "unlimited" ? Number.POSITIVE_INFINITY : bitRate,
     headerBytes: link.header,
-    loss: buildLoss(link.loss ?? { kind: "none" }, ["topology", "link", "loss"]),
+    loss: buildLinkLoss(link),
     linkLoss,
     retries,
     queueFrames: queue,
@@ -192,6 +200,11 @@ function linkLossOf({ measured }: MeasuredGraph, { kind }: LinkChoice): LinkMedi
 
 /** Settings of a loss model: its kind, its own settings beside it. */
 export type LossChoice = { readonly kind: keyof typeof lossCatalogue };
+
+/** The loss model of `topology.link`; only lossy links have one. */
+export function buildLinkLoss(link: LinkChoice): LossModel {
+  return buildLoss((link.kind === "lossy" && link.loss) || { kind: "none" }, ["topology", "link", "loss"]);
+}
 
 /** @throws SetupError below `path` where the settings cannot be satisfied */
 export function buildLoss(loss: LossChoice, path: readonly string[]): LossModel {

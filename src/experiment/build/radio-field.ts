@@ -53,10 +53,11 @@ export function inFieldOf(radio: RadioChoice): LostAdvice {
   return more === undefined ? IN_A_FIELD : { ...IN_A_FIELD, advice: `${more}, ${IN_A_FIELD.advice}` };
 }
 
-/** Where links were measured. */
+/** Where a topology decides who hears whom. */
 export const OVER_LINKS: LostAdvice = {
   path: ["topology"],
-  advice: "add gateways (nodes.gateways), or take a longer look at the mesh: links that nobody measured are missing",
+  advice:
+    "add gateways (nodes.gateways) or links, which a measured topology may have missed; LoRaWAN devices and BLE beacons need a link to a gateway",
 };
 
 /** @throws SetupError where nodes cannot be placed */

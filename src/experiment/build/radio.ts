@@ -1,4 +1,5 @@
 /** From settings to a network of radios. */
+import type { LossModel } from "../../../models/link/link.ts";
 import { type Culling, rowsOfField } from "../../../sim/net/air/field.ts";
 import { mediumOf, planRadio, type RadioChoice } from "../../../sim/radio/media.ts";
 import type { RadioPowers, RadioSite, SiteRoles } from "../../../sim/radio/radio-site.ts";
@@ -16,7 +17,7 @@ const EVERY_LINK_NODES = 2000;
 export interface RadioSettings extends BoardSettings, RoleSettings {
   /** A radio's kind, its own settings beside it. */
   readonly radio: RadioChoice;
-  /** What takes frames beside noise and interference. */
+  /** `channel.loss`; over a topology, `topology.link.loss` takes its place. */
   readonly loss: LossChoice;
   /** How far the nodes' clocks may be off, ppm. */
   readonly clockTolerancePpm: number;
@@ -29,6 +30,8 @@ export interface RadioDemand extends FieldDemand, RadioSettings {}
 interface HeardSite extends Pick<NetworkPlan, "vertices" | "positions"> {
   /** What a {@link RadioSite} tells of powers, made for each. */
   readonly rowsOfSite: () => RadioSite["rowsOf"];
+  /** Frame loss in addition to noise and interference. */
+  readonly loss: LossModel;
   readonly lost: LostAdvice;
 }
 
@@ -43,7 +46,8 @@ export function buildRadio(demand: RadioDemand): NetworkPlan {
       noiseDbm: vertices.map((_, vertex) => noiseDbm(vertex)),
       culling: cullingOf(vertices.length, faint),
     });
-  return planSite(demand, { vertices, positions, lost: inFieldOf(demand.radio), rowsOfSite: () => rowsOf });
+  const loss = buildLoss(demand.loss, ["channel", "loss"]);
+  return planSite(demand, { vertices, positions, loss, lost: inFieldOf(demand.radio), rowsOfSite: () => rowsOf });
 }
 
 /**
@@ -72,7 +76,7 @@ export function planSite(settings: RadioSettings, heard: HeardSite): NetworkPlan
 /** @param relays 1 for each node that is known to relay for others */
 function planWith(
   settings: RadioSettings,
-  { vertices, rowsOfSite, lost }: HeardSite,
+  { vertices, rowsOfSite, loss, lost }: HeardSite,
   boards: RadioSite["boards"],
   relays: Uint8Array | undefined,
 ): Pick<NetworkPlan, "medium" | "warnings"> & { readonly roles: SiteRoles | undefined } {
@@ -86,7 +90,7 @@ function planWith(
     vertices,
     boards,
     clockTolerancePpm: settings.clockTolerancePpm,
-    loss: buildLoss(settings.loss, ["channel", "loss"]),
+    loss,
     rowsOf: rowsOfSite(),
     rolesIn,
     checkReach: (reachability) => {

@@ -122,10 +122,8 @@ describe("a mesh that a neighbour table describes", () => {
     expect(() => built(two.replace("base", "bass"), NEIGHBOURS)).toThrow('found no node "bass"');
   });
 
-  it("is refused on links, which know no decibels, and lists without qualities on a radio", () => {
+  it("is refused on links, which know no decibels", () => {
     expect(() => built("topology: { kind: file, path: x }", NEIGHBOURS)).toThrow("expected a radio");
-    expect(() => built(LORA, "a b\nb c")).toThrow("links of which nothing says how good they are");
-    expect(() => scenarioOf(text("topology: line\nradio: lora"))).toThrow("expected link");
   });
 });
 

@@ -104,6 +104,16 @@ describe("a generated topology with a radio", () => {
     expect(mediumOf(world.medium).isShared).toBe(true);
   });
 
+  it("continues from a checkpoint with the same digest, and forks with another seed", () => {
+    const set = ["topology.link={ kind: lossy, loss: { kind: gilbert-elliott, rate: 20 %, burst: 1 s } }"];
+    const digestOf = (...forked: (readonly string[])[]) => {
+      const forks = forked.map((more) => ({ atUs: 300e6, scenario: scenarioOf(TEXT, [...set, ...more]) }));
+      return run(scenarioOf(TEXT, set), () => "", { forks }).result.protocols["send-all"]!.digest;
+    };
+    expect(digestOf([])).toBe(digestOf());
+    expect(digestOf(["seed=other"])).not.toBe(digestOf());
+  });
+
   it("is drawn with its edges in the page", () => {
     expect(siteOf(built([])).links).toHaveLength(2 * 12);
   });

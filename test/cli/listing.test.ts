@@ -156,7 +156,7 @@ describe("a word", () => {
   it("lists every setting of a scenario, and every unit", async () => {
     const names = async (word: "scenario" | "nodes" | "audience") =>
       listed(await loadCatalogue(word))[0]!.settings.map(({ path }) => path);
-    const settings = ["title", "description", "seed", "duration", "epoch", "digestWindow", "tieShuffle"];
+    const settings = ["title", "description", "seed", "duration", "warmup", "epoch", "digestWindow", "tieShuffle"];
     expect(await names("scenario")).toEqual([...settings, "security", "routing", "faults", "expect"]);
     expect(await names("nodes")).toEqual(expect.arrayContaining(["count", "board", "clockDrift", "placement"]));
     expect(await names("audience")).toEqual(expect.arrayContaining(["who", "tolerance", "alarm.outside", "grace"]));

@@ -10,6 +10,7 @@ import {
   type TableColumn,
   tableLines,
 } from "./protocols/columns.ts";
+import { detailLines } from "./protocols/details.ts";
 import { type TableOptions, terminalOf } from "./text.ts";
 import { percentOf } from "./verdict/compared.ts";
 import { runAnswerOf } from "./verdict/run.ts";
@@ -36,6 +37,7 @@ export function renderInShort(result: RunResult, options?: TableOptions): string
     ...prose(`${certainty} To be sure: npx resonance sweep FILE --until certain`),
     "",
     ...tableLines(rows, columns, { width, style }),
+    ...detailLines(rows, style),
     ...(happened.length === 0 ? [] : ["", ...happened]),
     ...(expected.length === 0 ? [] : ["", ...expected]),
     ...(warnings.length === 0 ? [] : ["", ...warnings]),

@@ -30,6 +30,7 @@ export function factsOf(result: RunResult): readonly string[] {
     `seed ${printable(result.seed)}`,
     `${count(result.nodes)} ${result.nodes === 1 ? "node" : "nodes"}`,
     duration(result.durationS),
+    ...(result.warmupS === undefined ? [] : [`warm-up ${duration(result.warmupS)}`]),
     `resonance-sim ${printable(result.version)}`,
   ];
 }

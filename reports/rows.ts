@@ -44,6 +44,7 @@ export function compare(result: RunResult): Comparison {
     life(rows, result.nodes),
     ...ifKnown("Solar panels", "harvestedJ", "lowestCharge", "downS"),
     silence(rows),
+    ...ifKnown("Start-up", "startupS", "startupBytes", "startupEnergyJ", "warmupBytes", "warmupEnergyJ"),
     ...settingUp(rows),
     ...ifKnown("Alignment", "alignedShare", "alignTimeS", "alignmentError", "alignmentErrorByHops"),
     ...ifKnown("Phase locking", "orderParameter", "lockTimeS", "residualJitterUs", "lockedShare"),
@@ -141,7 +142,7 @@ function life(rows: Rows, nodes: number): Section {
 
 /** Only where nodes have to join a network, or to come to understand each other, first. */
 function settingUp(rows: Rows): readonly Section[] {
-  if (rows.metrics.every((m) => m.setUp.frames === 0)) return [];
+  if (rows.metrics.every((m) => m.setUp.frames === 0 && !m.alignmentS && !m.joinS)) return [];
   const told = rows.defined(declared(rows, "setUp", "alignmentS", "alignmentResidual", "joinS", "unjoined"));
   return [{ title: "Set-up: joins, handshakes, anchors and probes", rows: told }];
 }

@@ -18,7 +18,7 @@ import { glossary, listSection, sentencesUnder } from "./lists.ts";
 import { type Provenance, repeatOf } from "./repeat.ts";
 import { pageWith } from "./shell.ts";
 import { type PageSimulator, simulatorSection } from "./simulator.ts";
-import { protocolTable, tableOf } from "./tables.ts";
+import { detailsOf, protocolTable, tableOf } from "./tables.ts";
 
 /** What a page is made of. */
 export interface PageInput {
@@ -82,7 +82,7 @@ ${protocolTable({
   columns: [...decidingColumns(gauge), ...carryingColumns(rows), ...delayColumns(rows), ...needColumns(gauge)],
   strong: new Set(unable.size === 0 ? [] : rows.filter((one) => !unable.has(one))),
   withShortName: true,
-})}
+})}${detailsOf(rows)}
 <p class="data">${dataLink("figures.csv", data)}</p>
 ${glossary(rows.map(({ arm }) => arm.kind))}
 </section>`;

@@ -38,7 +38,7 @@ const WRITING: readonly TableColumn[] = [
 ];
 
 /** A metric in the typical world. */
-function columnOf(
+export function columnOf(
   title: string,
   metric: (world: Measures) => number | null | undefined,
   show: (value: number) => string,

@@ -11,6 +11,7 @@ import {
   tableLines,
   worldsColumns,
 } from "../protocols/columns.ts";
+import { detailLines } from "../protocols/details.ts";
 import { missedWithin } from "../protocols/words.ts";
 import { proseLines, type TableOptions, terminalOf } from "../text.ts";
 import type { FlipWords } from "./flip/words.ts";
@@ -30,6 +31,7 @@ export function studyInShort(view: StudyView, options?: TableOptions): string {
     "",
     ...(site.label === "" ? [] : prose(`${site.label}:`)),
     ...tableLines(site.best, columnsOf(view), { width, style }),
+    ...detailLines(site.best, style),
   ]);
   const places = answer.places
     .slice(0, PLACES_MAX)

@@ -9,7 +9,7 @@ import { bullets, type Html, html, line, tight } from "../page/html.ts";
 import { glossary, listSection } from "../page/lists.ts";
 import { pageWith } from "../page/shell.ts";
 import { type PageSimulator, simulatorSection } from "../page/simulator.ts";
-import { protocolTable } from "../page/tables.ts";
+import { detailsOf, protocolTable } from "../page/tables.ts";
 import {
   answerColumns,
   decidingColumns,
@@ -87,6 +87,9 @@ function savingsSection({ savings }: StudyView): Html {
 </section>`;
 }
 
+/** So many combinations of factors get tables of details. Own choice. */
+const DETAILED_SITES_MAX = 12;
+
 function bestSection(view: StudyView): Html {
   const [site] = view.sites;
   if (site === undefined || site.best.length === 0) return html`<p>No run of this study has a result yet.</p>`;
@@ -104,8 +107,11 @@ function bestSection(view: StudyView): Html {
       : view.gauge.kind === "speed"
         ? "Each way to run the model"
         : "Each protocol at its best setting";
+  const details = view.sites
+    .slice(0, DETAILED_SITES_MAX)
+    .map(({ best, label }) => detailsOf(best, label === "" ? "" : ` With ${label}.`));
   return html`<section aria-labelledby="best"><h2 id="best">${title}</h2>
-${protocolTable({ caption, rows: site.best, strong: new Set(), withShortName: true, columns: columnsOf(view) })}
+${protocolTable({ caption, rows: site.best, strong: new Set(), withShortName: true, columns: columnsOf(view) })}${details}
 </section>`;
 }
 

@@ -104,7 +104,7 @@ function withExamples(answer: StudyAnswer, study: Study): StudyAnswer {
 }
 
 /** Worlds, size, length and version of a study; what was varied is left out, and so is the only world of language models. */
-export function factsOf({ seeds, nodes, durationS, version, axes, arms }: Study): readonly string[] {
+export function factsOf({ seeds, nodes, durationS, warmupS, version, axes, arms }: Study): readonly string[] {
   const isVaried = (what: RegExp) =>
     axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
   const isSingle = seeds.length === 1;
@@ -112,6 +112,7 @@ export function factsOf({ seeds, nodes, durationS, version, axes, arms }: Study)
     ...(isSingle && arms.every(isWriter) ? [] : [worldsWords(seeds.length)]),
     ...(isVaried(/^(nodes|topology)\b/) ? [] : [`${count(nodes)} ${nodes === 1 ? "node" : "nodes"}`]),
     ...(isVaried(/^duration$/) ? [] : [`${duration(durationS)}${isSingle ? "" : " each"}`]),
+    ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
     `resonance-sim ${version}`,
   ];
 }

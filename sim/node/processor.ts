@@ -91,6 +91,11 @@ export class Processors {
     });
   }
 
+  /** What computes at a node. */
+  of(node: number): Processor {
+    return this.kinds[this.lines[(node << LINE_BITS) + KIND]];
+  }
+
   /** What one sample costs at a node, µs. */
   sampleUs(node: number): number {
     return this.kindSampleUs[this.lines[(node << LINE_BITS) + KIND]];
@@ -119,7 +124,7 @@ export class Processors {
 
   /** Asks for work beyond that of the samples. */
   work(node: number, work: Work, token: number): void {
-    const job: Job = { durationUs: workDurationUs(work, this.kinds[this.lines[(node << LINE_BITS) + KIND]]), token };
+    const job: Job = { durationUs: workDurationUs(work, this.of(node)), token };
     const queue = this.jobs[node];
     if (queue !== undefined && queue.length > 0) queue.push(job);
     else {

@@ -18,14 +18,18 @@ import { MESSAGES } from "./metrics/declared/messages.ts";
 import { RECOVERY } from "./metrics/declared/recovery.ts";
 import { SET_UP } from "./metrics/declared/set-up.ts";
 import { SILENCE } from "./metrics/declared/silence.ts";
+import { STARTUP } from "./metrics/declared/startup.ts";
 import { TRAFFIC } from "./metrics/declared/traffic.ts";
 import { WRITING } from "./metrics/declared/writing.ts";
+import { drawnSoFarJ } from "./metrics/energy-course.ts";
 import { firstBatteryOf } from "./metrics/first-battery.ts";
+import { baselineOf } from "./metrics/node-energy.ts";
 import { RunRecord } from "./metrics/record.ts";
 import { NO_FAULTS, RecoveryRecord } from "./metrics/recovery.ts";
 import { warningsOf } from "./metrics/run-warnings.ts";
 import { seenRun } from "./metrics/seen-run.ts";
 import { SetUpRecord } from "./metrics/set-up.ts";
+import { StartupRecord, startupWarnings } from "./metrics/startup.ts";
 import type { ProtocolResult, SeenMetrics } from "./result.ts";
 import { type Instant, inSlices, SLICES } from "./slices.ts";
 import type { Tabulation } from "./tables/tabulation.ts";
@@ -73,14 +77,19 @@ export function* protocolRun(
   { observers = [], tabulation, instruments, marks = [], isChecked, instants = [], sliceEnds }: ProtocolRunOptions = {},
 ): Generator<number, ProtocolOutcome> {
   const { world: spec, members, audience } = built;
+  const { nodes, durationUs, warmupUs } = spec;
   const seen = tabulation?.watch();
   const names = spec.nodes.map(({ name }) => name);
   const gateways = new Set(spec.nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])));
-  const record = new RunRecord(names, members, gateways, seen?.learnt);
+  const record = new RunRecord(names, members, gateways, seen?.learnt, warmupUs);
   const beliefs = new BeliefRecord(names, audience.judged);
   const coherence = new CoherenceRecord(spec.nodes.length);
-  const setUp = new SetUpRecord(spec.nodes.length, one.protocol);
+  const setUp = new SetUpRecord(spec.nodes.length, one.protocol, warmupUs);
   const alignment = new AlignmentRecord(spec.nodes.length, gateways);
+  const startup: StartupRecord = new StartupRecord(alignment, coherence, () => ({
+    bytes: (record.warmupTraffic?.bytes ?? 0) + record.traffic.bytes,
+    energyJ: drawnSoFarJ(world),
+  }));
   const recovery = built.faults && new RecoveryRecord(built.faults, spec, members);
   const more = [seen, recovery].filter((one) => one !== undefined);
   const isMember = (node: number) => members[node] !== NOT_A_MEMBER;
@@ -91,6 +100,7 @@ export function* protocolRun(
     coherence,
     setUp,
     alignment,
+    startup,
     ...more,
     ...(invariants?.observers ?? []),
     ...observers,
@@ -105,23 +115,34 @@ export function* protocolRun(
     atUs,
     reached: () => reached(one.name, world.digest.total()),
   }));
-  const looks = [...marked, ...instants].sort((a, b) => a.atUs - b.atUs);
+  const endWarmup = () => {
+    record.baseline = baselineOf(world);
+    // The residual jitter counts from here on.
+    coherence.squaresUs2 = 0;
+    coherence.errors = 0;
+  };
+  const measuring = [
+    ...(warmupUs === undefined ? [] : [{ atUs: warmupUs, reached: endWarmup }]),
+    ...record.energyCourse.instants(spec),
+  ];
+  const looks = [...measuring, ...marked, ...instants].sort((a, b) => a.atUs - b.atUs);
   for (const slice of inSlices(world, spec.durationUs, looks)) {
     coherence.look(world.kernel.nowUs);
-    record.energyCourse.sliceEnds(slice, world);
     seen?.sliceEnds(slice, world);
-    if (slice === SLICES / 2) invariants?.half(world);
+    if (slice === SLICES / 2) {
+      invariants?.half(world);
+      if (startup.isUsed) startup.firstHalf = { ...startup.costSoFar(), endUs: world.kernel.nowUs };
+    }
     sliceEnds?.(world);
     yield slice / SLICES;
   }
   instruments?.end(one.name, world);
-  const { nodes, durationUs } = spec;
   const { signsOfLife } = one;
   const { diedUs, mortality } = world;
   const outages = (node: number) => mortality.outages.of(node);
-  const judgement = judge(beliefs, { ...audience, nodes, durationUs, signsOfLife, diedUs, outages });
+  const judgement = judge(beliefs, { ...audience, nodes, durationUs, warmupUs, signsOfLife, diedUs, outages });
   if (seen !== undefined) tabulation?.add(one.name, world, { record, seen, judgement, coherence });
-  const firstBattery = built.roles && firstBatteryOf(world, built.roles);
+  const firstBattery = built.roles && firstBatteryOf(world, built.roles, record.baseline);
   return {
     result: {
       kind: one.kind,
@@ -133,6 +154,7 @@ export function* protocolRun(
         ...computed(COHERENCE, coherence),
         ...computed(SET_UP, setUp),
         ...computed(ALIGNMENT, { alignment, network: world.network }),
+        ...computed(STARTUP, { startup, record }),
         ...computed(RECOVERY, recovery?.of(world) ?? NO_FAULTS),
       },
       ...(judgement.alarms && { alarms: judgement.alarms }),
@@ -140,7 +162,7 @@ export function* protocolRun(
       ...(invariants && { violations: invariants.end(world) }),
       notes: one.notes,
     },
-    warnings: warningsOf(one.name, world, record),
+    warnings: [...startupWarnings(one.name, startup, spec), ...warningsOf(one.name, world, record)],
   };
 }
 

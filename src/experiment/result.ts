@@ -15,6 +15,7 @@ import type { MESSAGES } from "./metrics/declared/messages.ts";
 import type { RECOVERY } from "./metrics/declared/recovery.ts";
 import type { SET_UP } from "./metrics/declared/set-up.ts";
 import type { SILENCE } from "./metrics/declared/silence.ts";
+import type { STARTUP } from "./metrics/declared/startup.ts";
 import type { TRAFFIC } from "./metrics/declared/traffic.ts";
 import type { WRITING } from "./metrics/declared/writing.ts";
 import type { FirstBattery } from "./metrics/first-battery.ts";
@@ -44,6 +45,7 @@ export interface Metrics
     MetricsOf<typeof COHERENCE>,
     MetricsOf<typeof SET_UP>,
     MetricsOf<typeof ALIGNMENT>,
+    MetricsOf<typeof STARTUP>,
     MetricsOf<typeof RECOVERY> {}
 
 /** One protocol's part of a result. */
@@ -76,6 +78,8 @@ export interface RunResult {
   readonly seed: string;
   readonly version: string;
   readonly durationS: number;
+  /** The part of the duration that metrics leave out; left out where there is no warm-up. */
+  readonly warmupS?: number;
   readonly nodes: number;
   /** The unit of what sensors measure, of tolerances and of alarms: "°C"; `null` where the scenario names none. */
   readonly sensorUnit: string | null;

@@ -122,6 +122,7 @@ export function resultOf(built: Built, protocols: RunResult["protocols"], found:
     seed,
     version: VERSION,
     durationS,
+    ...(world.warmupUs !== undefined && { warmupS: world.warmupUs / US_PER_S }),
     nodes: world.nodes.filter(({ isGateway }) => !isGateway).length,
     sensorUnit: scenario.sensorUnit ?? null,
     protocols,

@@ -238,7 +238,7 @@ export interface AdviceShown {
 export interface Judged {
   /** 0: only the beginning of the first world, for a rough answer. */
   readonly worlds: number;
-  /** Of each of them, or of that beginning. */
+  /** Of each of them after its warm-up, or of that beginning. */
   readonly durationS: number;
   /** The same for people: "72 h". */
   readonly lasts: string;

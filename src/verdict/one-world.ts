@@ -6,7 +6,7 @@ import { eventsOf } from "./contest.ts";
 /** The study of one world that a run is. Its arms have the names of the protocols as ids. */
 export function studyOfRun(result: RunResult): Study {
   const { scenario, seed, version, sensorUnit, nodes, durationS, warnings, assumptions } = result;
-  const { hasExampleAlarms, leavesOpen } = result;
+  const { hasExampleAlarms, leavesOpen, warmupS } = result;
   const isAsked = Object.values(result.protocols).every(({ kind }) => eventsOf(kind) === "questions");
   return {
     title: scenario,
@@ -16,6 +16,7 @@ export function studyOfRun(result: RunResult): Study {
     sensorUnit,
     nodes,
     durationS,
+    ...(warmupS !== undefined && { warmupS }),
     seeds: [seed],
     axes: [],
     arms: Object.entries(result.protocols).map(

@@ -80,6 +80,11 @@ export const mqttMetrics: Metrics = {
   alignTimeS: null,
   alignmentError: null,
   alignmentErrorByHops: {},
+  startupS: null,
+  startupBytes: null,
+  startupEnergyJ: null,
+  warmupBytes: null,
+  warmupEnergyJ: null,
 };
 
 export const resonanceMetrics: Metrics = {

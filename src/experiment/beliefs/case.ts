@@ -19,6 +19,8 @@ export interface AudienceRules extends Limits, Pick<AudienceSettings, "grace"> {
 export interface Case {
   readonly nodes: readonly NodeSpec[];
   readonly durationUs: number;
+  /** Events, false alarms and time before this instant are not counted, µs; what was learnt before it stays known. */
+  readonly warmupUs?: number | undefined;
   /** The nominal interval between samples, µs. */
   readonly samplePeriodUs: number;
   readonly rules: AudienceRules;

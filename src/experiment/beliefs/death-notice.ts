@@ -49,6 +49,12 @@ export class Notices {
   falseNotices = 0;
   /** Whether messages were promised to anyone, or a broker reported connections. */
   isPromised = false;
+  readonly #warmupUs: number;
+
+  /** @param warmupUs deaths and false notices before this instant are not counted */
+  constructor(warmupUs = 0) {
+    this.#warmupUs = warmupUs;
+  }
 
   /**
    * @param startUs from when on the member expects something: the node's first sample
@@ -72,8 +78,8 @@ export class Notices {
     this.isPromised ||= vigil?.carriedBy === "messages" || statuses.length > 0;
     const isDown = ([fromUs, toUs]: Doubt) => outages.some((outage) => outage.fromUs < toUs && outage.toUs > fromUs);
     const doubts = [...silences, ...losses].filter((doubt) => doubt[0] < aliveUntilUs && !isDown(doubt));
-    this.falseNotices += apart(doubts);
-    if (diedUs >= untilUs) return;
+    this.falseNotices += apart(doubts, this.#warmupUs);
+    if (diedUs >= untilUs || diedUs < this.#warmupUs) return;
     const missedUs =
       vigil === undefined ? Infinity : lastHeardUs(known, vigil, startUs, diedUs) + PATIENCE * vigil.everyUs;
     const [toldUs, backUs] = losses.at(-1) ?? [Infinity, 0];
@@ -104,12 +110,12 @@ function longSilences(known: Knowledge, patienceUs: number, startUs: number, end
   return found;
 }
 
-/** How many there are; those that overlap are one. */
-function apart(doubts: readonly Doubt[]): number {
+/** How many begin after the warm-up; those that overlap are one. */
+function apart(doubts: readonly Doubt[], warmupUs: number): number {
   let count = 0;
   let untilUs = -1;
   for (const [fromUs, toUs] of doubts.toSorted((a, b) => a[0] - b[0])) {
-    if (fromUs > untilUs) count++;
+    if (fromUs > untilUs && fromUs >= warmupUs) count++;
     untilUs = Math.max(untilUs, toUs);
   }
   return count;

@@ -24,6 +24,13 @@ export interface Limits {
   readonly grace: number;
   /** A belief so near the truth is right; `undefined`: only the truth itself is. */
   readonly tolerance?: number | undefined;
+  /** False alarms before this instant are not counted, µs. */
+  readonly warmupUs?: number;
+}
+
+/** The first of the events that begins after the warm-up; their number where none does. */
+export function firstMeasured({ startUs }: Events, warmupUs = 0): number {
+  return firstWhere(-1, startUs.length, (at) => startUs[at] >= warmupUs);
 }
 
 /** Which of rising instants is the last one not after another; −1: none. */
@@ -42,7 +49,7 @@ export function lastBegun(startUs: Float64Array, atUs: number): number {
 export function detect(
   { startUs, endUs, before }: Events,
   { atUs, takenUs, values }: AlarmNews,
-  { grace, tolerance = 0 }: Limits,
+  { grace, tolerance = 0, warmupUs = 0 }: Limits,
   detected: (event: number, delayUs: number) => void,
 ): number {
   let falseAlarms = 0;
@@ -55,7 +62,7 @@ export function detect(
     const event = begun - 1;
     const isEntered = takenUs[i] === Number.POSITIVE_INFINITY;
     if (event < 0 || atUs[i] > endUs[event] + grace) {
-      if (isEntered) falseAlarms++;
+      if (isEntered && atUs[i] >= warmupUs) falseAlarms++;
     } else if (event !== lastDetected && (isEntered || (wasRight && takenUs[i] >= startUs[event]))) {
       lastDetected = event;
       detected(event, atUs[i] - startUs[event]);

@@ -6,7 +6,7 @@ import { AlarmFates, type Noticed } from "./alarm-fates.ts";
 import type { BeliefRecord } from "./belief-record.ts";
 import type { Case } from "./case.ts";
 import { vigilOf } from "./death-notice.ts";
-import type { Events } from "./detection.ts";
+import { type Events, firstMeasured } from "./detection.ts";
 import { EventSearch } from "./events.ts";
 import type { Judgement } from "./judgement.ts";
 import { rulesFor } from "./limits.ts";
@@ -23,7 +23,7 @@ interface Pair extends Known {
 
 /** Judges the beliefs of every member in the record about every node but itself. Pure. */
 export function judge(record: BeliefRecord, subject: Case): Judgement {
-  const tally = new Tally(subject.nodes.length, subject.rules);
+  const tally = new Tally(subject.nodes.length, subject.rules, subject.warmupUs);
   const fates = new AlarmFates();
   for (let node = 0; node < subject.nodes.length; node++) judgeNode(record, subject, node, tally, fates);
   return {
@@ -40,15 +40,16 @@ export function judge(record: BeliefRecord, subject: Case): Judgement {
 const SHOWN = 0;
 
 function judgeNode(record: BeliefRecord, subject: Case, node: number, tally: Tally, fates: AlarmFates): void {
-  const { nodes, durationUs, samplePeriodUs } = subject;
+  const { nodes, durationUs, samplePeriodUs, warmupUs = 0 } = subject;
   const rules = rulesFor(subject.rules, node);
   const truth = new Truth(nodes[node], durationUs, samplePeriodUs);
   if (truth.samples === 0) return;
   const pairs = pairsOf(record, subject, node);
-  const events = walkTruth(truth, pairs, rules, tally);
+  const events = walkTruth(truth, pairs, rules, tally, warmupUs);
   if (events !== undefined) {
-    tally.events[node] = events.startUs.length * pairs.length;
-    if (pairs.length > 0) tally.trueEvents += events.startUs.length;
+    const measured = events.startUs.length - firstMeasured(events, warmupUs);
+    tally.events[node] = measured * pairs.length;
+    if (pairs.length > 0) tally.trueEvents += measured;
   }
   for (const pair of pairs) {
     const { known } = pair;
@@ -65,24 +66,28 @@ function judgeNode(record: BeliefRecord, subject: Case, node: number, tally: Tal
 function judgeEvents(
   events: Events,
   pair: Pair,
-  { nodes, durationUs, rules: all }: Case,
+  { nodes, durationUs, warmupUs, rules: all }: Case,
   node: number,
   tally: Tally,
   fates: AlarmFates,
 ): void {
   const rules = rulesFor(all, node);
   const noticed = pair.slot === SHOWN ? new Map<number, Noticed>() : undefined;
+  // Events of the warm-up stay in the list, or their late detection would be a false alarm.
+  const first = firstMeasured(events, warmupUs);
   const found: Found = (event, delayUs, staleUs) => {
+    if (event < first) return;
     tally.found(node, delayUs, staleUs);
-    noticed?.set(event, { delayUs, staleUs });
+    noticed?.set(event - first, { delayUs, staleUs });
   };
   if (tally.isOnlyHeard) hearAnything(events, pair, rules, durationUs, found);
   else {
-    const falseAlarms = notice(events, pair, nodes[node], rules, durationUs, found);
+    const falseAlarms = notice(events, pair, nodes[node], rules, durationUs, found, warmupUs);
     if (falseAlarms === undefined) return;
     tally.raised[node] += falseAlarms;
   }
-  if (noticed !== undefined) fates.add(nodes[node], events, noticed, rules.alarm);
+  const measured = { startUs: events.startUs.subarray(first), endUs: events.endUs.subarray(first) };
+  if (noticed !== undefined) fates.add(nodes[node], measured, noticed, rules.alarm);
 }
 
 function pairsOf(record: BeliefRecord, subject: Case, node: number): Pair[] {
@@ -92,11 +97,19 @@ function pairsOf(record: BeliefRecord, subject: Case, node: number): Pair[] {
 }
 
 /** One pass over the truth, for all members: it may be dear to compute. Gives the node's events where they are defined. */
-function walkTruth(truth: Truth, pairs: readonly Pair[], rules: Case["rules"], tally: Tally): Events | undefined {
-  const walks = pairs.map(({ beliefs }) => new PairWalk(beliefs, truth.startUs, rules.tolerance, tally.deviation));
+function walkTruth(
+  truth: Truth,
+  pairs: readonly Pair[],
+  rules: Case["rules"],
+  tally: Tally,
+  warmupUs: number,
+): Events | undefined {
+  const walks = pairs.map(
+    ({ beliefs }) => new PairWalk(beliefs, truth.startUs, rules.tolerance, tally.deviation, warmupUs),
+  );
   const search = new EventSearch(truth, rules.alarm);
   truth.eachStep((atUs, value) => {
-    if (!truth.isOfSubjects) tally.saw(value);
+    if (!truth.isOfSubjects && atUs >= warmupUs) tally.saw(value);
     search.step(atUs, value);
     for (const walk of walks) walk.truth(atUs, value);
   });

@@ -35,7 +35,7 @@ export function knownOf(record: BeliefRecord, subject: Case, slot: number, node:
 /**
  * Events of single readings are noticed by beliefs that enter alarm, and believed in until these leave it. All others are noticed by
  * a message about them, and believed in until anything is heard that was taken after their end.
- * @returns the number of false alarms; `undefined` where nothing says what an alarm is
+ * @returns the number of false alarms after the warm-up; `undefined` where nothing says what an alarm is
  */
 export function notice(
   events: Events | undefined,
@@ -44,17 +44,18 @@ export function notice(
   { alarm, grace, tolerance }: AudienceRules,
   durationUs: number,
   found: Found,
+  warmupUs = 0,
 ): number | undefined {
   if (events === undefined) return undefined;
   const { startUs, endUs } = events;
   if (isOfSubjects(events)) {
-    return hear(events, sensor!, known, grace, (event, delayUs) =>
-      found(event, delayUs, staleUs(events, event, heardSinceUs(known, endUs[event]), durationUs)),
-    );
+    const heard = (event: number, delayUs: number) =>
+      found(event, delayUs, staleUs(events, event, heardSinceUs(known, endUs[event]), durationUs));
+    return hear(events, sensor!, known, grace, heard, warmupUs);
   }
   if (alarm === undefined) return undefined;
   const belief = alarmsOf(beliefs, alarm, durationUs);
-  return detect(events, belief.news, { grace, tolerance }, (event, delayUs) => {
+  return detect(events, belief.news, { grace, tolerance, warmupUs }, (event, delayUs) => {
     const believedUs = alarmedUntilUs(belief.runs, Math.max(endUs[event], startUs[event] + delayUs));
     found(event, delayUs, staleUs(events, event, believedUs, durationUs));
   });

@@ -27,6 +27,7 @@ export class PairWalk {
   readonly #known: Knowledge;
   readonly #tolerance: number | undefined;
   readonly #sum: Deviation;
+  readonly #warmupUs: number;
   #next = 0;
   #nowUs: number;
   #truth = Number.NaN;
@@ -40,8 +41,13 @@ export class PairWalk {
   /** Whether it went wrong as a belief, rather than by being unknown. */
   #isChange = false;
 
-  /** @param startUs when the first sample is taken @param tolerance in the sensor's unit */
-  constructor(known: Knowledge, startUs: number, tolerance: number | undefined, sum: Deviation) {
+  /**
+   * @param startUs when the first sample is taken
+   * @param tolerance in the sensor's unit
+   * @param warmupUs time before this instant is not booked
+   */
+  constructor(known: Knowledge, startUs: number, tolerance: number | undefined, sum: Deviation, warmupUs = 0) {
+    this.#warmupUs = warmupUs;
     this.#known = known;
     this.#tolerance = tolerance;
     this.#sum = sum;
@@ -61,7 +67,7 @@ export class PairWalk {
     this.#learnBefore(atUs);
     this.#pass(atUs);
     this.#age(atUs);
-    if (!Number.isNaN(this.#wrongUs)) this.#sum.aoiiUs.addRamp(0, atUs - this.#wrongUs);
+    if (!Number.isNaN(this.#wrongUs)) this.#bookWrong(atUs);
   }
 
   #learnBefore(atUs: number): void {
@@ -85,7 +91,7 @@ export class PairWalk {
 
   /** Books the time since the last instant. */
   #pass(atUs: number): void {
-    const lastedUs = atUs - this.#nowUs;
+    const lastedUs = Math.max(0, atUs - Math.max(this.#nowUs, this.#warmupUs));
     this.#nowUs = atUs;
     if (Number.isNaN(this.#truth)) return;
     this.#sum.judgedUs += lastedUs;
@@ -98,8 +104,14 @@ export class PairWalk {
 
   /** Books the age of what is known, which has been growing since it changed last. */
   #age(atUs: number): void {
-    if (!Number.isNaN(this.#truth)) this.#sum.aoiUs.addRamp(this.#agingUs - this.#takenUs, atUs - this.#takenUs);
+    const fromUs = Math.max(this.#agingUs, this.#warmupUs);
+    if (!Number.isNaN(this.#truth)) this.#sum.aoiUs.addRamp(fromUs - this.#takenUs, atUs - this.#takenUs);
     this.#agingUs = atUs;
+  }
+
+  /** Books the age of a belief that has been wrong until now. */
+  #bookWrong(atUs: number): void {
+    this.#sum.aoiiUs.addRamp(Math.max(0, this.#warmupUs - this.#wrongUs), atUs - this.#wrongUs);
   }
 
   #compare(atUs: number, tolerance: number, isNews: boolean): void {
@@ -108,11 +120,11 @@ export class PairWalk {
     if (isWrong === wasWrong) return;
     if (isWrong) {
       this.#wrongUs = atUs;
-      this.#isChange = !Number.isNaN(this.#belief);
+      this.#isChange = !Number.isNaN(this.#belief) && atUs >= this.#warmupUs;
       if (this.#isChange) this.#sum.changes++;
       return;
     }
-    this.#sum.aoiiUs.addRamp(0, atUs - this.#wrongUs);
+    this.#bookWrong(atUs);
     if (this.#isChange && isNews && !Number.isNaN(this.#truth)) this.#sum.followedUs.push(atUs - this.#wrongUs);
     this.#wrongUs = Number.NaN;
   }

@@ -48,6 +48,7 @@ export function subjectEvents(sensor: SensorSeries, subjects: Subjects, told: To
  * A member hears of an event by a message with a sample of it, in whatever words, no later than the grace after its end. Taking a
  * text for one about something else is a false alarm.
  * @param heard is told of each event heard of, once, with its delay
+ * @param warmupUs false alarms before this instant are not counted
  * @returns the number of false alarms
  */
 export function hear(
@@ -56,6 +57,7 @@ export function hear(
   known: Knowledge,
   graceUs: number,
   heard: (event: number, delayUs: number) => void,
+  warmupUs = 0,
 ): number {
   const subjects = sensor.subjects!;
   let falseAlarms = 0;
@@ -65,7 +67,7 @@ export function hear(
     if (Number.isNaN(text)) continue;
     const subject = subjects.at(ordinalAt(sensor, known.takenUs(i)));
     if (!subjects.isAbout(text, subject)) {
-      if (!subjects.isAbout(text, 0)) falseAlarms++;
+      if (!subjects.isAbout(text, 0) && known.atUs(i) >= warmupUs) falseAlarms++;
       continue;
     }
     const event = subject === 0 ? -1 : lastBegun(events.startUs, known.takenUs(i));

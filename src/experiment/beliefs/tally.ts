@@ -10,7 +10,7 @@ export class Tally {
   /** Whether events can only be heard of, not recognised: nothing says what an alarm is. */
   readonly isOnlyHeard: boolean;
   readonly deviation = new Deviation();
-  readonly notices = new Notices();
+  readonly notices: Notices;
   readonly detectionsUs = new Column(8);
   /** For how long members believed in the events that they had detected, once these were over. */
   readonly staleUs = new Column(8);
@@ -30,7 +30,8 @@ export class Tally {
   low = Number.POSITIVE_INFINITY;
   high = Number.NEGATIVE_INFINITY;
 
-  constructor(nodes: number, rules: AudienceRules) {
+  constructor(nodes: number, rules: AudienceRules, warmupUs = 0) {
+    this.notices = new Notices(warmupUs);
     this.rules = rules;
     this.isOnlyHeard = rules.bySubject !== true && !isGiven(rules, "alarm");
     this.events = new Float64Array(nodes).fill(Number.NaN);

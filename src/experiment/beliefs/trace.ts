@@ -3,7 +3,7 @@
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { BeliefRecord } from "./belief-record.ts";
 import type { Case } from "./case.ts";
-import type { Events } from "./detection.ts";
+import { type Events, firstMeasured } from "./detection.ts";
 import { EventSearch } from "./events.ts";
 import type { BeliefRow, BeliefTrace, CourseRow, EventRow } from "./judgement.ts";
 import type { Knowledge } from "./knowledge.ts";
@@ -73,7 +73,7 @@ function eventsOf(
   node: number,
   events: Events | undefined,
   known: Known,
-  { nodes, rules, durationUs }: Case,
+  { nodes, rules, durationUs, warmupUs }: Case,
 ): EventRow[] {
   const delayUs = new Map<number, number>();
   const found = (event: number, delay: number) => void delayUs.set(event, delay);
@@ -85,5 +85,5 @@ function eventsOf(
     endS: events.endUs[event] / US_PER_S,
     isDetected: delayUs.has(event),
     delayS: (delayUs.get(event) ?? Number.NaN) / US_PER_S,
-  }));
+  })).slice(firstMeasured(events, warmupUs));
 }

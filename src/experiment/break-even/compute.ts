@@ -49,9 +49,9 @@ export function breakEvenOf(result: RunResult, settings: Settings, batch = 1): B
 }
 
 /** The mean time between a node's samples, s, to two digits. */
-function ownEveryS({ durationS, nodes, protocols }: RunResult): number {
+function ownEveryS({ durationS, warmupS = 0, nodes, protocols }: RunResult): number {
   const { samples } = Object.values(protocols)[0]!.metrics;
-  return Number(((durationS * nodes) / samples).toPrecision(2));
+  return Number((((durationS - warmupS) * nodes) / samples).toPrecision(2));
 }
 
 /** What people call the scenario's radio. */

@@ -48,10 +48,13 @@ export interface Network {
   readonly hasRelays: boolean;
 }
 
-/** The faults that fit into runs of this length. When they strike follows from the length alone: no alarm chooses it. */
-export function commonFaults(durationS: number, { gateways, hasRelays }: Network): readonly CommonFault[] {
+/**
+ * The faults that fit into runs of this length. When they strike follows from the length alone: no alarm chooses it.
+ * @param warmupS none strikes before its end
+ */
+export function commonFaults(durationS: number, { gateways, hasRelays }: Network, warmupS = 0): readonly CommonFault[] {
   return FORMS.flatMap(({ name, lastsS, everyS, entries }): readonly CommonFault[] => {
-    const spanS = durationS - AFTER_S;
+    const spanS = durationS - warmupS - AFTER_S;
     const isThere = { gateway: gateways > 0, jam: true, relay: hasRelays }[name];
     if (spanS < 2 * (lastsS ?? 1) || !isThere) return [];
     const strikes = lastsS === undefined ? 1 : Math.min(STRIKES_MAX, Math.max(1, Math.floor(spanS / everyS)));
@@ -59,7 +62,7 @@ export function commonFaults(durationS: number, { gateways, hasRelays }: Network
     const times = Array.from({ length: strikes }, (_, i) => {
       // The last minutes of a stretch are left free, so that a strike ends before the next begins.
       const freeS = spanS / strikes - (lastsS ?? 0);
-      return Math.floor((i * spanS) / strikes + uniform(key, i) * freeS);
+      return Math.ceil(warmupS) + Math.floor((i * spanS) / strikes + uniform(key, i) * freeS);
     });
     const faults = times.flatMap((atS) =>
       entries.map((entry) => ({ ...entry, at: `${atS} s`, ...(lastsS !== undefined && { for: `${lastsS} s` }) })),

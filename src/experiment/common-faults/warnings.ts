@@ -31,11 +31,17 @@ export function silentLogWarnings(
  * That lives are projected as if a run's faults came back; nothing where none passes, none is at a time that the scenario names (what
  * comes by chance comes as often as it should), or links cost no energy.
  */
-export function lifeWarnings({ faults = [], topology }: Settings, durationUs: number): readonly string[] {
-  const passes = faults.some((one) => one.at !== undefined && "for" in one && one.for !== undefined);
+export function lifeWarnings({ faults = [], topology, warmup = 0 }: Settings, durationUs: number): readonly string[] {
+  const passes = faults.some(
+    (one) =>
+      one.at !== undefined &&
+      "for" in one &&
+      one.for !== undefined &&
+      (typeof one.at !== "number" || one.at + one.for > warmup),
+  );
   if (!passes || topology !== undefined) return [];
-  const every = printQuantity("time", durationUs);
+  const every = printQuantity("time", durationUs - warmup);
   return [
-    `Battery lives assume that the faults of this run come back every ${every}, its length: with a longer \`duration\` they are rarer.`,
+    `Battery lives assume that the faults of this run come back every ${every}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`,
   ];
 }

@@ -15,27 +15,29 @@ export interface Anomalies {
 
 /** Compares what was sent with the truth; `undefined` where the sensor knows no truth. */
 export function anomaliesOf(world: World, record: RunRecord): Anomalies | undefined {
-  const { nodes } = world.spec;
+  const { nodes, warmupUs } = world.spec;
   if (nodes.every(({ sensor }) => sensor?.windows === undefined)) return undefined;
   const sent = nodes.map(() => new Set<number>());
   for (let i = 0; i < record.origin.length; i++) sent[record.origin.at(i)].add(record.ordinal.at(i));
   const counts: Anomalies = { samples: 0, missedSamples: 0, windows: 0, missedWindows: 0 };
   nodes.forEach(({ sensor, bootUs }, node) => {
     if (sensor === undefined) return;
-    const first = sensor.countBefore(bootUs);
+    const first = sensor.countBefore(Math.max(bootUs, warmupUs ?? 0));
     const end = Math.max(first, sensor.countBefore(endOf(world, node)));
     countSamples(sensor, first, end, sent[node], counts);
-    countWindows(sensor, first, end, sent[node], counts);
+    countWindows(sensor, first, end, sent[node], counts, warmupUs);
   });
   return counts;
 }
 
-/** Samples that a node took before the end of the run or its own. */
+/** Samples that a node took after the warm-up and before the end of the run or its own. */
 export function samplesTaken(world: World, node: number): number {
   const { sensor, bootUs } = world.spec.nodes[node];
   if (sensor === undefined) return 0;
   const endUs = endOf(world, node);
-  const between = (fromUs: number, toUs: number) => Math.max(0, sensor.countBefore(toUs) - sensor.countBefore(fromUs));
+  const { warmupUs = 0 } = world.spec;
+  const between = (fromUs: number, toUs: number) =>
+    Math.max(0, sensor.countBefore(toUs) - sensor.countBefore(Math.max(fromUs, warmupUs)));
   const outages = world.mortality.outages.of(node);
   return outages.reduce(
     (taken, { fromUs, toUs }) => taken - between(fromUs, Math.min(toUs, endUs)),
@@ -68,15 +70,17 @@ function countSamples(
   }
 }
 
-/** A window counts where the node took a sample in it, and is missed where it sent none of those. */
+/** A window counts where it begins after the warm-up and the node took a sample in it, and is missed where it sent none of those. */
 function countWindows(
   sensor: SensorSeries,
   first: number,
   end: number,
   sent: ReadonlySet<number>,
   counts: Anomalies,
+  warmupUs: number | undefined,
 ): void {
   for (const [startUs, endUs] of sensor.windows ?? []) {
+    if (warmupUs !== undefined && startUs < warmupUs) continue;
     const from = Math.max(first, sensor.countBefore(startUs));
     const to = Math.min(end, sensor.countBefore(endUs));
     if (to <= from) continue;

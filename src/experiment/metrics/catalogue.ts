@@ -10,6 +10,7 @@ import { MESSAGES } from "./declared/messages.ts";
 import { RECOVERY } from "./declared/recovery.ts";
 import { SET_UP } from "./declared/set-up.ts";
 import { SILENCE } from "./declared/silence.ts";
+import { STARTUP } from "./declared/startup.ts";
 import { TRAFFIC } from "./declared/traffic.ts";
 import { WRITING } from "./declared/writing.ts";
 
@@ -26,5 +27,6 @@ export const METRICS: { readonly [name in MetricName]: MetricDescription } = {
   ...COHERENCE,
   ...SET_UP,
   ...ALIGNMENT,
+  ...STARTUP,
   ...RECOVERY,
 };

@@ -15,7 +15,7 @@ export interface ChannelLoad {
 }
 
 /**
- * The offered load around each node, as a share of the run's duration.
+ * The offered load around each node, as a share of the time after the warm-up.
  *
  * The collision domain of a node is itself and, by radio, every transmitter that it can lock on where nothing disturbs it;
  * over a shared medium, its neighbours; over links of its own, nobody else. Its load is the sum, over the domain, of the
@@ -25,7 +25,8 @@ export interface ChannelLoad {
  * hear each other add up, so a load may exceed 1. `undefined` where transmissions take no time.
  */
 export function channelLoadOf(spec: WorldSpec, traffic: Traffic): ChannelLoad | undefined {
-  const { nodes, durationUs } = spec;
+  const { nodes, durationUs, warmupUs = 0 } = spec;
+  const measuredUs = durationUs - warmupUs;
   const medium = mediumOf(spec.medium);
   if (!medium.takesTime) return undefined;
   const offeredUs = nodes.map((_, node) => traffic.occupiedUs[node] + droppedUs(traffic, node));
@@ -41,7 +42,7 @@ export function channelLoadOf(spec: WorldSpec, traffic: Traffic): ChannelLoad | 
     sum += loadUs[node];
     if (loadUs[node] > loadUs[busiest]) busiest = node;
   }
-  return { mean: sum / nodes.length / durationUs, max: loadUs[busiest] / durationUs, busiest };
+  return { mean: sum / nodes.length / measuredUs, max: loadUs[busiest] / measuredUs, busiest };
 }
 
 /** What a reader must know where the channel, rather than the protocol, decides; or nothing. */

@@ -49,11 +49,14 @@ export function leftOpen({ battery, board, parts, awake }: NodeSpec, medium: Boa
 
 /** The same node under these conditions: its life is projected, also where it was seen to die. */
 export function atWorst(source: LifeSource, { share, restA, awakeA, awakeS }: LeftOpen, messages: number): LifeSource {
-  const { battery, aliveUs, drawnC } = source;
+  const { battery, aliveUs, drawnC, warmup } = source;
   const aliveS = aliveUs / US_PER_S;
   if (!(aliveS > 0)) return source;
   const currentA = drawnC / aliveS + restA + Math.min(1, (messages * awakeS) / aliveS) * awakeA;
   // Less charge is as if more were drawn of the full one, self-discharge included.
   const asIfA = (currentA + battery.leakA) / share - battery.leakA;
-  return { ...source, diedUs: Number.POSITIVE_INFINITY, bootUs: 0, aliveUs: US_PER_S, drawnC: asIfA };
+  const worst = { ...source, diedUs: Number.POSITIVE_INFINITY, bootUs: 0, aliveUs: US_PER_S, drawnC: asIfA };
+  if (warmup === undefined) return worst;
+  const warmupC = (warmup.drawnC + (restA * warmup.aliveUs) / US_PER_S) / share;
+  return { ...worst, warmup: { aliveUs: warmup.aliveUs, drawnC: warmupC } };
 }

@@ -18,10 +18,11 @@ const years = new WeakMap<Panel, readonly Day[]>();
 /**
  * Seconds until a full battery is empty for the first time under a constant current; `Infinity` where the year leaves it as
  * full as it was.
+ * @param startupC drawn once, at the start
  */
-export function secondsInSun(battery: BatteryModel, panel: Panel, currentA: number): number {
+export function secondsInSun(battery: BatteryModel, panel: Panel, currentA: number, startupC = 0): number {
   const days = daysOf(panel);
-  const state = fullState(battery);
+  const state = stateAfter(battery, startupC);
   const longest = Math.min(battery.shelfLifeS / S_PER_DAY, 1000 * DAYS_A_YEAR);
   let leftC = battery.capacityC;
   for (let day = 0; day < longest; day++) {
@@ -45,6 +46,13 @@ export function secondsInSun(battery: BatteryModel, panel: Panel, currentA: numb
   return Number.POSITIVE_INFINITY;
 }
 
+/** A full battery less a charge, drawn within an hour: slowly enough for any cell. Own choice. */
+function stateAfter(battery: BatteryModel, chargeC: number): Float64Array {
+  const state = fullState(battery);
+  if (chargeC > 0) battery.draw(state, 0, { currentA: chargeC / 3600, durationS: 3600 });
+  return state;
+}
+
 /** Days over which the sun is compared with a node at least: fewer are a matter of a few clouds. Own choice. */
 const FEWEST_DAYS = 30;
 
@@ -66,6 +74,7 @@ export function shortfallOf(
   currentA: number,
   runS: number,
   light: number,
+  startupC = 0,
 ): Shortfall | undefined {
   const year = daysOf(panel);
   const days = Math.max(FEWEST_DAYS, Math.ceil(runS / S_PER_DAY));
@@ -76,7 +85,7 @@ export function shortfallOf(
   }
   const takenC = currentA * days * S_PER_DAY;
   if (givenC >= takenC) return undefined;
-  const lastsS = battery.secondsToEmpty(fullState(battery), 0, (takenC - givenC) / (days * S_PER_DAY));
+  const lastsS = battery.secondsToEmpty(stateAfter(battery, startupC), 0, (takenC - givenC) / (days * S_PER_DAY));
   return { days, takenC, givenC, lastsS };
 }
 

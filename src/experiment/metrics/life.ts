@@ -5,22 +5,28 @@ import { S_PER_DAY, US_PER_S } from "../../../sim/base/units.ts";
 import { type Shortfall, secondsInSun, shortfallOf } from "./life-in-sun.ts";
 import type { Life } from "./quantities.ts";
 
-/** One battery-powered node, as far as it was seen. */
-export interface LifeSource {
-  readonly battery: BatteryModel;
-  /** What charges it; left out: nothing. */
-  readonly panel?: Panel | undefined;
-  /** µs of the run at which it died or, with a panel, was down for the first time; or `Infinity`. */
-  readonly diedUs: number;
-  readonly bootUs: number;
+/** What a node drew in a part of the run. */
+export interface Consumption {
   /** How long it was seen alive, µs. */
   readonly aliveUs: number;
   /** What it drew in that time, C. */
   readonly drawnC: number;
 }
 
+/** One battery-powered node, as far as it was seen; its own consumption is that after the warm-up. */
+export interface LifeSource extends Consumption {
+  readonly battery: BatteryModel;
+  /** What charges it; left out: nothing. */
+  readonly panel?: Panel | undefined;
+  /** µs of the run at which it died or, with a panel, was down for the first time; or `Infinity`. */
+  readonly diedUs: number;
+  readonly bootUs: number;
+  /** Its load during the warm-up, which is charged once; left out: there was none. */
+  readonly warmup?: Consumption;
+}
+
 /**
- * Measured where the node died in the run, else projected from its mean current on a full battery: up to the battery's shelf
+ * Measured where the node died in the run, else projected from its mean current on what the warm-up left of the battery: up to the battery's shelf
  * life, and never less than it was seen to live. Where the sun gives less than a node takes, the projection goes on at that
  * rate: a summer to come does not make up for it. `null` without batteries.
  */
@@ -50,21 +56,42 @@ export function lifeOfDays(source: LifeSource): number {
  * @param light 0.5: were there half of the run's light
  */
 export function shortfallOfSun(source: LifeSource, light = 1): Shortfall | undefined {
-  const { battery, panel, bootUs, aliveUs } = source;
-  return panel && shortfallOf(battery, panel, meanCurrentA(source), (bootUs + aliveUs) / US_PER_S, light);
+  const { battery, panel, bootUs } = source;
+  const runS = (bootUs + seenAliveUs(source)) / US_PER_S;
+  return panel && shortfallOf(battery, panel, steadyCurrentA(source), runS, light, startupChargeC(source));
 }
 
-function meanCurrentA({ aliveUs, drawnC }: LifeSource): number {
+function seenAliveUs({ aliveUs, warmup }: LifeSource): number {
+  return aliveUs + (warmup?.aliveUs ?? 0);
+}
+
+/** Of a node that was down ever since the warm-up, no other current is known than that of the warm-up. */
+function steadyCurrentA(source: LifeSource): number {
+  return meanCurrentA(source.aliveUs > 0 ? source : (source.warmup ?? source));
+}
+
+/** What the warm-up drew beyond the steady current, C. */
+function startupChargeC(source: LifeSource): number {
+  const { aliveUs = 0, drawnC = 0 } = source.warmup ?? {};
+  return Math.max(0, drawnC - (steadyCurrentA(source) * aliveUs) / US_PER_S);
+}
+
+function meanCurrentA({ aliveUs, drawnC }: Consumption): number {
   return aliveUs > 0 ? Math.max(0, drawnC) / (aliveUs / US_PER_S) : 0;
 }
 
 /** Until a full battery is empty, s. With a panel: at the rate of the run, or sooner where the weather has it so. */
 function chargeLastsS(source: LifeSource): number {
-  const { battery, panel } = source;
-  const meanA = meanCurrentA(source);
-  if (panel === undefined) return battery.secondsToEmpty(fullState(battery), 0, meanA);
-  const atThatRateS = shortfallOfSun(source)?.lastsS ?? Number.POSITIVE_INFINITY;
-  return Math.min(atThatRateS, secondsInSun(battery, panel, meanA));
+  const { battery, panel, warmup } = source;
+  const steadyA = steadyCurrentA(source);
+  if (panel !== undefined) {
+    const atThatRateS = shortfallOfSun(source)?.lastsS ?? Number.POSITIVE_INFINITY;
+    return Math.min(atThatRateS, secondsInSun(battery, panel, steadyA, startupChargeC(source)));
+  }
+  const state = fullState(battery);
+  const warmupS = (warmup?.aliveUs ?? 0) / US_PER_S;
+  if (warmup !== undefined) battery.draw(state, 0, { currentA: meanCurrentA(warmup), durationS: warmupS });
+  return warmupS + battery.secondsToEmpty(state, 0, steadyA);
 }
 
 /** The life of one node, and how it is known. */
@@ -76,11 +103,11 @@ interface NodeLife {
 }
 
 function lifeOf(source: LifeSource): NodeLife {
-  const { battery, diedUs, bootUs, aliveUs } = source;
+  const { battery, diedUs, bootUs } = source;
   if (diedUs !== Number.POSITIVE_INFINITY) {
     return { days: (diedUs - bootUs) / US_PER_S / S_PER_DAY, isSeen: true, isAtShelfLife: false };
   }
   const chargeS = chargeLastsS(source);
-  const days = Math.max(aliveUs / US_PER_S, Math.min(chargeS, battery.shelfLifeS)) / S_PER_DAY;
+  const days = Math.max(seenAliveUs(source) / US_PER_S, Math.min(chargeS, battery.shelfLifeS)) / S_PER_DAY;
   return { days, isSeen: false, isAtShelfLife: chargeS > battery.shelfLifeS };
 }

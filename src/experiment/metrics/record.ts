@@ -1,26 +1,40 @@
-/** Watches a run and keeps what its metrics need: counts, and for each message who learnt of it and when. */
+/**
+ * Watches a run and keeps what its metrics need: counts, and for each message who learnt of it and when. Counts leave out the warm-up,
+ * and a message that was published in it counts neither as sent nor as delivered.
+ */
 
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NOT_A_MEMBER } from "../build/audience.ts";
-import { SLICES } from "../slices.ts";
 import { Answers } from "./answers.ts";
 import { Column, quantilesOf } from "./column.ts";
 import { EnergyCourse } from "./energy-course.ts";
+import type { Baseline } from "./node-energy.ts";
 import type { Quantiles } from "./quantities.ts";
 import { Traffic } from "./traffic.ts";
 
 /** No message, or no member. */
 const NONE = -1;
 
-type OnDelivery = (origin: number, atUs: number) => void;
+type OnDelivery = (origin: number, atUs: number, publishedUs: number) => void;
+
+/** When what a fact is about began, µs: the fate of a direct message counts where the message does. */
+function beganUs(fact: Fact, atUs: number, tookS = 0): number {
+  return fact === "message-arrived" || fact === "message-acknowledged" ? atUs - tookS * US_PER_S : atUs;
+}
 
 export class RunRecord implements Observer {
   /** What was put on the air, and what became of it. */
   readonly traffic: Traffic;
-  readonly energyCourse = new EnergyCourse(SLICES);
+  readonly energyCourse = new EnergyCourse();
+  /** The traffic of the warm-up; `undefined` where there is none. */
+  readonly warmupTraffic: Traffic | undefined;
+  /** Set when the warm-up ends. */
+  baseline: Baseline = [];
+  /** So many of the messages, the first ones, were published during the warm-up. */
+  warmupMessages = 0;
   transmissions = 0;
   /** Messages that were due at each node and found no room there. */
   readonly droppedAtSource: number[];
@@ -60,18 +74,22 @@ export class RunRecord implements Observer {
   private readonly members: Int32Array;
   private readonly gateways: ReadonlySet<number>;
   private readonly onDelivery: OnDelivery | undefined;
+  private readonly warmupUs: number;
 
   /**
    * @param members the audience member that each node stands for, or −1
    * @param gateways the nodes that are gateways: what overflows there has already left its origin
-   * @param onDelivery told each delivery that counts: whose message it is, and when it came
+   * @param onDelivery told each first delivery to a member, also during the warm-up: whose message it is, when it came and when it left
    */
   constructor(
     names: readonly string[],
     members: Int32Array,
     gateways: ReadonlySet<number> = new Set(),
     onDelivery?: OnDelivery,
+    warmupUs = 0,
   ) {
+    this.warmupUs = warmupUs;
+    this.warmupTraffic = warmupUs > 0 ? new Traffic(names.length) : undefined;
     this.names = names;
     this.nodes = new Map(names.map((name, node) => [name, node]));
     this.latest = new Int32Array(names.length).fill(NONE);
@@ -90,15 +108,19 @@ export class RunRecord implements Observer {
     to: number,
     frame: Uint8Array,
   ): void {
-    this.traffic.frameOnAir(node, startUs, airtimeUs, onAirBytes, to, frame);
+    this.trafficAt(startUs).frameOnAir(node, startUs, airtimeUs, onAirBytes, to, frame);
   }
 
   copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number): void {
-    this.traffic.copiesOnAir(node, startUs, copies, airtimeUs);
+    this.trafficAt(startUs).copiesOnAir(node, startUs, copies, airtimeUs);
   }
 
   frameOutcome(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void {
-    this.traffic.frameOutcome(receiver, transmitter, atUs, outcome);
+    this.trafficAt(atUs).frameOutcome(receiver, transmitter, atUs, outcome);
+  }
+
+  private trafficAt(atUs: number): Traffic {
+    return atUs < this.warmupUs ? this.warmupTraffic! : this.traffic;
   }
 
   /**
@@ -108,7 +130,9 @@ export class RunRecord implements Observer {
   published(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
     this.timestampMs.push(timestampMs);
     this.before.push(this.latest[node]);
-    this.latest[node] = this.transmissions++;
+    this.latest[node] = this.origin.length;
+    if (atUs < this.warmupUs) this.warmupMessages++;
+    else this.transmissions++;
     this.firstInformed.push(NONE);
     this.origin.push(node);
     this.ordinal.push(ordinal);
@@ -122,8 +146,9 @@ export class RunRecord implements Observer {
     if (member === NOT_A_MEMBER || this.names[node] === origin) return;
     const message = this.messageOf(origin, timestampMs);
     if (message === NONE || !this.informs(member, message)) return;
+    this.onDelivery?.(this.origin.at(message), atUs, this.publishedUs.at(message));
+    if (message < this.warmupMessages) return;
     this.deliveries++;
-    this.onDelivery?.(this.origin.at(message), atUs);
     this.reached.add(member);
     this.latencyS.push((atUs - this.sinceUs.at(message)) / US_PER_S);
     if (hops > 0) this.hops.push(hops);
@@ -169,6 +194,7 @@ export class RunRecord implements Observer {
   }
 
   noted(node: number, fact: Fact, atUs = 0, amount?: number): void {
+    if (this.warmupUs > 0 && beganUs(fact, atUs, amount) < this.warmupUs) return;
     this.answers.noted(fact, atUs, amount);
     if (fact === "message-arrived") this.messageDelayS.push(amount!);
     if (fact === "rounded") this.roundingError.push(amount!);

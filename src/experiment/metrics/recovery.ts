@@ -38,9 +38,16 @@ export class RecoveryRecord implements Observer {
   #gatewayBackUs = 0;
 
   /** @param members the audience member that each node stands for, or −1 */
-  constructor(faults: readonly DrawnFault[], { nodes }: Pick<WorldSpec, "nodes">, members: Int32Array) {
+  constructor(
+    faults: readonly DrawnFault[],
+    { nodes, warmupUs = 0 }: Pick<WorldSpec, "nodes" | "warmupUs">,
+    members: Int32Array,
+  ) {
     const measured = faults.filter(({ recovery }) => recovery !== "ignored");
-    this.#endsUs = measured.map(overUs).sort((a, b) => a - b);
+    this.#endsUs = measured
+      .map(overUs)
+      .filter((endUs) => endUs >= warmupUs)
+      .sort((a, b) => a - b);
     this.#nodes = nodes;
     this.#members = members;
     this.#indexByName = new Map(nodes.map(({ name }, node) => [name, node]));

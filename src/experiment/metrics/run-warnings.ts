@@ -8,7 +8,7 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { printQuantity } from "../../scenario/quantity.ts";
 import { channelLoadOf, loadWarning } from "./channel-load.ts";
 import { shortfallOfSun } from "./life.ts";
-import { lifeSourceOf } from "./node-energy.ts";
+import { type Baseline, lifeSourceOf } from "./node-energy.ts";
 import type { RunRecord } from "./record.ts";
 
 /** Sentences that name the protocol. */
@@ -19,14 +19,22 @@ export function warningsOf(protocol: string, world: World, record: RunRecord): s
   return [
     ...(congestion === undefined ? [] : [congestion]),
     ...(queue === undefined ? [] : [queue]),
+    ...unmeasuredWarning(protocol, record),
     ...silencedWarning(protocol, record),
     ...outageWarning(protocol, world),
     ...idleFaultsWarning(protocol, world),
     ...unnoticedFaultsWarning(protocol, world),
-    ...shortfallWarning(protocol, world),
+    ...shortfallWarning(protocol, world, record.baseline),
     ...(tooLong === 0
       ? []
       : [`${protocol}: ${tooLong} messages did not fit into an IPv6 packet (1280 B) and were dropped.`]),
+  ];
+}
+
+function unmeasuredWarning(protocol: string, { warmupMessages, transmissions }: RunRecord): string[] {
+  if (warmupMessages === 0 || transmissions > 0) return [];
+  return [
+    `${protocol}: all messages were published during the warm-up, so delivery ratio and latency are not known. Lengthen duration.`,
   ];
 }
 
@@ -80,13 +88,13 @@ function outageWarning(protocol: string, { spec, mortality }: World): string[] {
 }
 
 /** Said where the sun gives less than nodes take: of the node whose battery is empty first at that rate. */
-function shortfallWarning(protocol: string, world: World): string[] {
+function shortfallWarning(protocol: string, world: World, baseline: Baseline): string[] {
   const short = world.spec.nodes.flatMap(({ board, panel }, node) => {
-    const source = lifeSourceOf(world, node, true);
+    const source = lifeSourceOf(world, node, true, baseline);
     const shortfall = source && shortfallOfSun(source);
     return shortfall === undefined ? [] : [{ ...shortfall, supplyV: board.supplyV, panel }];
   });
-  if (short.length === 0) return cloudsWarning(protocol, world);
+  if (short.length === 0) return cloudsWarning(protocol, world, baseline);
   const { days, takenC, givenC, lastsS, supplyV, panel } = short.reduce((a, b) => (b.lastsS < a.lastsS ? b : a));
   const kJ = (chargeC: number) => `${Number(((chargeC * supplyV) / 1000).toPrecision(3))} kJ`;
   const clouds = panel?.hasDefaultClearness === true ? ` ${DEFAULT_CLEARNESS_NOTE}` : "";
@@ -97,9 +105,9 @@ function shortfallWarning(protocol: string, world: World): string[] {
 }
 
 /** Said where the sun suffices at the default clearness, but not at half of it, which is that of a dark winter month. */
-function cloudsWarning(protocol: string, world: World): string[] {
+function cloudsWarning(protocol: string, world: World, baseline: Baseline): string[] {
   const depends = world.spec.nodes.some(({ panel }, node) => {
-    const source = panel?.hasDefaultClearness === true ? lifeSourceOf(world, node, true) : undefined;
+    const source = panel?.hasDefaultClearness === true ? lifeSourceOf(world, node, true, baseline) : undefined;
     return source !== undefined && shortfallOfSun(source, 0.5) !== undefined;
   });
   if (!depends) return [];

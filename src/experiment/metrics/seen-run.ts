@@ -5,14 +5,14 @@ import { memberCount, NOT_A_MEMBER } from "../build/audience.ts";
 import { type Anomalies, anomaliesOf, samplesTaken } from "./anomalies.ts";
 import { type ChannelLoad, channelLoadOf } from "./channel-load.ts";
 import { type LifeSource, lifeDays } from "./life.ts";
-import { energyOfNode, lifeSourceOf, worstLifeSourceOf } from "./node-energy.ts";
+import { type Baseline, energyOfNode, lifeSourceOf, worstLifeSourceOf } from "./node-energy.ts";
 import type { EnergyByState, Life } from "./quantities.ts";
 import type { RunRecord } from "./record.ts";
 import type { Traffic } from "./traffic.ts";
 
 const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const satisfies (keyof EnergyByState)[];
 
-/** What was seen of a protocol's run, added up over its nodes. */
+/** What was seen of a protocol's run after the warm-up, added up over its nodes. */
 export interface SeenRun {
   readonly world: World;
   readonly record: RunRecord;
@@ -49,9 +49,11 @@ export interface SeenRun {
 
 /** @param members the audience member that each node stands for, or −1 */
 export function seenRun(world: World, record: RunRecord, members: Int32Array): SeenRun {
-  const { traffic } = record;
-  const energy = energyByState(world);
-  const sources = lifeSources(world, true);
+  const { traffic, baseline } = record;
+  const { nodes, durationUs, warmupUs = 0 } = world.spec;
+  const { mortality } = world;
+  const energy = energyByState(world, baseline);
+  const sources = lifeSources(world, true, baseline);
   return {
     world,
     record,
@@ -62,13 +64,19 @@ export function seenRun(world: World, record: RunRecord, members: Int32Array): S
     expectedDeliveries: expectedDeliveries(record, members),
     energyByStateJ: energy,
     energyJ: energy.sleep + energy.cpu + energy.transmit + energy.receive + energy.idleListening + (energy.parts ?? 0),
-    computingJ: world.spec.nodes.reduce((sum, _, node) => sum + computingJ(energyOfNode(world, node)), 0),
+    computingJ: world.spec.nodes.reduce((sum, _, node) => sum + computingJ(energyOfNode(world, node, baseline)), 0),
     lifeDays: lifeDays(sources),
-    lifeWithoutIdleListeningDays: lifeDays(lifeSources(world, false)),
+    lifeWithoutIdleListeningDays: lifeDays(lifeSources(world, false, baseline)),
     lifeAtWorstDays: lifeDays(worstLifeSources(world, record)),
     aliveUs: sources.reduce((sum, { aliveUs }) => sum + Math.max(0, aliveUs), 0),
-    harvestedJ: sumOverPanels(world, (node) => world.mortality.harvestedC(node) * world.spec.nodes[node].board.supplyV),
-    downUs: sumOverPanels(world, (node) => world.mortality.outages.lastedUs(node, world.spec.durationUs)),
+    harvestedJ: sumOverPanels(
+      world,
+      (node) => (mortality.harvestedC(node) - (baseline[node]?.harvestedC ?? 0)) * nodes[node].board.supplyV,
+    ),
+    downUs: sumOverPanels(
+      world,
+      (node) => mortality.outages.lastedUs(node, durationUs) - mortality.outages.lastedUs(node, warmupUs),
+    ),
     lowestCharge: lowestCharge(world),
     anomalies: anomaliesOf(world, record),
     repeats: repeatsOf(world.spec.nodes, record),
@@ -87,12 +95,12 @@ function lowestCharge({ spec, mortality }: World): number | null {
   return shares.length === 0 ? null : shares.reduce((least, share) => Math.min(least, share));
 }
 
-function energyByState(world: World): EnergyByState {
+function energyByState(world: World, baseline: Baseline): EnergyByState {
   const sum = { sleep: 0, cpu: 0, transmit: 0, receive: 0, idleListening: 0 };
   let partsJ: number | undefined;
   world.spec.nodes.forEach(({ battery }, node) => {
     if (battery === undefined) return;
-    const energy = energyOfNode(world, node);
+    const energy = energyOfNode(world, node, baseline);
     for (const state of STATES) sum[state] += energy[state];
     if (energy.parts !== undefined) partsJ = (partsJ ?? 0) + energy.parts;
   });
@@ -110,34 +118,34 @@ function expectedDeliveries(record: RunRecord, members: Int32Array): number {
   record.droppedAtSource.forEach((dropped, node) => {
     expected += dropped * (all - (members[node] === NOT_A_MEMBER ? 0 : 1));
   });
-  for (let message = 0; message < record.origin.length; message++) {
+  for (let message = record.warmupMessages; message < record.origin.length; message++) {
     expected += all - (members[record.origin.at(message)] === NOT_A_MEMBER ? 0 : 1);
   }
   return expected;
 }
 
-function worstLifeSources(world: World, { origin }: RunRecord): LifeSource[] {
+function worstLifeSources(world: World, { origin, warmupMessages, baseline }: RunRecord): LifeSource[] {
   const messages = new Float64Array(world.spec.nodes.length);
-  for (const node of origin.values()) messages[node]++;
-  return world.spec.nodes.flatMap((_, node) => worstLifeSourceOf(world, node, messages[node]) ?? []);
+  for (const node of origin.values().subarray(warmupMessages)) messages[node]++;
+  return world.spec.nodes.flatMap((_, node) => worstLifeSourceOf(world, node, messages[node], baseline) ?? []);
 }
 
-function lifeSources(world: World, withIdleListening: boolean): LifeSource[] {
-  return world.spec.nodes.flatMap((_, node) => lifeSourceOf(world, node, withIdleListening) ?? []);
+function lifeSources(world: World, withIdleListening: boolean, baseline: Baseline): LifeSource[] {
+  return world.spec.nodes.flatMap((_, node) => lifeSourceOf(world, node, withIdleListening, baseline) ?? []);
 }
 
 /**
  * Messages about the same as the one that their node sent before; `undefined` where samples are readings, or nobody said what
  * texts are about.
  */
-function repeatsOf(nodes: readonly NodeSpec[], { origin, ordinal }: RunRecord): number | undefined {
+function repeatsOf(nodes: readonly NodeSpec[], { origin, ordinal, warmupMessages }: RunRecord): number | undefined {
   if (nodes.every(({ sensor }) => sensor?.texts === undefined || sensor.subjects === undefined)) return undefined;
   const last = new Int32Array(nodes.length).fill(-1);
   let repeats = 0;
   for (let message = 0; message < origin.length; message++) {
     const node = origin.at(message);
     const subject = nodes[node].sensor?.subjects?.at(ordinal.at(message)) ?? 0;
-    if (subject === last[node]) repeats++;
+    if (subject === last[node] && message >= warmupMessages) repeats++;
     last[node] = subject;
   }
   return repeats;

@@ -31,12 +31,15 @@ export class SetUpRecord implements Observer {
 
   private readonly isSetUp: Protocol["isSetUp"];
   private readonly isBare: boolean;
+  private readonly warmupUs: number;
 
   /**
    * @param nodes how many there are, gateways included
    * @param protocol its own word on what sets something up, and whether its frames have no headers of the network around them
+   * @param warmupUs frames that begin before this instant are not counted; how long alignments and joins took always is
    */
-  constructor(nodes: number, { isSetUp, drivesRadio }: Pick<Protocol, "isSetUp" | "drivesRadio"> = {}) {
+  constructor(nodes: number, { isSetUp, drivesRadio }: Pick<Protocol, "isSetUp" | "drivesRadio"> = {}, warmupUs = 0) {
+    this.warmupUs = warmupUs;
     this.isSetUp = isSetUp;
     this.isBare = drivesRadio === true;
     this.isLast = new Uint8Array(nodes);
@@ -49,24 +52,24 @@ export class SetUpRecord implements Observer {
 
   frameOnAir(
     node: number,
-    _startUs: number,
+    startUs: number,
     airtimeUs: number,
     onAirBytes: number,
     to: number,
     frame: Uint8Array,
   ): void {
     // An acknowledgement belongs to what it acknowledges.
-    if (frame.length === 0) this.add(to >= 0 && this.isLast[to] === 1, 1, onAirBytes, airtimeUs);
+    if (frame.length === 0) this.add(to >= 0 && this.isLast[to] === 1, startUs, 1, onAirBytes, airtimeUs);
     else {
       const isSetUp = this.isOfSession(node, frame);
       this.isLast[node] = isSetUp ? 1 : 0;
       this.lastBytes[node] = onAirBytes;
-      this.add(isSetUp, 1, onAirBytes, airtimeUs);
+      this.add(isSetUp, startUs, 1, onAirBytes, airtimeUs);
     }
   }
 
-  copiesOnAir(node: number, _startUs: number, copies: number, airtimeUs: number): void {
-    this.add(this.isLast[node] === 1, copies, copies * this.lastBytes[node], airtimeUs);
+  copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number): void {
+    this.add(this.isLast[node] === 1, startUs, copies, copies * this.lastBytes[node], airtimeUs);
   }
 
   noted(node: number, fact: Fact, atUs: number, amount?: number): void {
@@ -88,8 +91,8 @@ export class SetUpRecord implements Observer {
     return asking === 0 && this.joinS.length === 0 ? undefined : asking;
   }
 
-  private add(isSetUp: boolean, frames: number, bytes: number, airtimeUs: number): void {
-    if (!isSetUp) return;
+  private add(isSetUp: boolean, startUs: number, frames: number, bytes: number, airtimeUs: number): void {
+    if (!isSetUp || startUs < this.warmupUs) return;
     this.frames += frames;
     this.bytes += bytes;
     this.airtimeUs += airtimeUs;

@@ -52,6 +52,9 @@ const LATER_METRICS = [
   "answerS",
   "tokenJ",
   "answerTokenJ",
+  "startupS",
+  "startupBytes",
+  "startupEnergyJ",
 ] as const;
 
 export const MEASURES: readonly string[] = [...FIRST_METRICS, ...LATER_METRICS];
@@ -137,6 +140,8 @@ export interface Study {
   readonly sensorUnit: string | null;
   readonly nodes: number;
   readonly durationS: number;
+  /** Of the first world; left out where it has no warm-up. */
+  readonly warmupS?: number;
   /** In the order in which they are run. */
   readonly seeds: readonly string[];
   readonly axes: readonly SweptAxis[];

@@ -38,6 +38,7 @@ export interface BatterySample {
 }
 
 export class RunCollector implements Observer {
+  /** After the warm-up, as the metrics; intervals cover the whole run. */
   readonly byNode: Tally;
   readonly byInterval: Tally;
   readonly samples: BatterySample[] = [];
@@ -59,25 +60,25 @@ export class RunCollector implements Observer {
 
   frameOnAir(node: number, startUs: number, airtimeUs: number, onAirBytes: number): void {
     this.lastBytes[node] = onAirBytes;
-    this.byNode.addFrames(node, 1, onAirBytes, airtimeUs);
+    if (this.isMeasured(startUs)) this.byNode.addFrames(node, 1, onAirBytes, airtimeUs);
     this.byInterval.addFrames(this.intervalOf(startUs), 1, onAirBytes, airtimeUs);
   }
 
   /** Copies count where their strobe began. */
   copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number): void {
     const bytes = copies * this.lastBytes[node];
-    this.byNode.addFrames(node, copies, bytes, airtimeUs);
+    if (this.isMeasured(startUs)) this.byNode.addFrames(node, copies, bytes, airtimeUs);
     this.byInterval.addFrames(this.intervalOf(startUs), copies, bytes, airtimeUs);
   }
 
   published(node: number, _ordinal: number, _timestampMs: number, _takenAtUs: number, atUs: number): void {
-    this.byNode.transmissions[node]++;
+    if (this.isMeasured(atUs)) this.byNode.transmissions[node]++;
     this.byInterval.transmissions[this.intervalOf(atUs)]++;
   }
 
   /** A member of the audience learnt of a message for the first time. */
-  readonly learnt = (origin: number, atUs: number): void => {
-    this.byNode.deliveries[origin]++;
+  readonly learnt = (origin: number, atUs: number, publishedUs: number): void => {
+    if (this.isMeasured(publishedUs)) this.byNode.deliveries[origin]++;
     this.byInterval.deliveries[this.intervalOf(atUs)]++;
   };
 
@@ -112,6 +113,10 @@ export class RunCollector implements Observer {
       leftMin: isPowered ? leftMin : Number.NaN,
       aliveNodes: this.aliveNodes,
     });
+  }
+
+  private isMeasured(atUs: number): boolean {
+    return atUs >= (this.spec.warmupUs ?? 0);
   }
 
   private intervalOf(atUs: number): number {

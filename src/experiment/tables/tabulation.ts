@@ -9,7 +9,7 @@ import type { Built } from "../build/build.ts";
 import { samplesTaken } from "../metrics/anomalies.ts";
 import type { CoherenceRecord } from "../metrics/coherence.ts";
 import { lifeOfDays } from "../metrics/life.ts";
-import { energyOfNode, lifeSourceOf } from "../metrics/node-energy.ts";
+import { type Baseline, energyOfNode, lifeSourceOf } from "../metrics/node-energy.ts";
 import type { RunRecord } from "../metrics/record.ts";
 import { TableBuilder } from "./builder.ts";
 import { RunCollector, shareLeft } from "./collector.ts";
@@ -125,8 +125,8 @@ export class Tabulation {
         framesOnAir: byNode.frames[node],
         bytesOnAir: byNode.bytes[node],
         airtimeS: byNode.airtimeUs[node] / US_PER_S,
-        ...energyColumns(world, node),
-        lifeDays: lifeColumn(world, node),
+        ...energyColumns(world, node, record.baseline),
+        lifeDays: lifeColumn(world, node, record.baseline),
         batteryLeft: shareLeft(world, node),
         diedS: diedUs === Number.POSITIVE_INFINITY ? Number.NaN : diedUs / US_PER_S,
         events: judgement?.events[node] ?? Number.NaN,
@@ -177,9 +177,9 @@ export function intervalsFor(nodes: number, slices: number): number {
   return intervals;
 }
 
-function energyColumns(world: World, node: number) {
+function energyColumns(world: World, node: number, baseline: Baseline) {
   const isPowered = world.spec.nodes[node].battery !== undefined;
-  const energy = isPowered ? energyOfNode(world, node) : undefined;
+  const energy = isPowered ? energyOfNode(world, node, baseline) : undefined;
   return {
     sleepJ: energy?.sleep ?? Number.NaN,
     cpuJ: energy?.cpu ?? Number.NaN,
@@ -190,8 +190,8 @@ function energyColumns(world: World, node: number) {
   };
 }
 
-function lifeColumn(world: World, node: number): number {
-  const source = lifeSourceOf(world, node, true);
+function lifeColumn(world: World, node: number, baseline: Baseline): number {
+  const source = lifeSourceOf(world, node, true, baseline);
   const days = source === undefined ? Number.NaN : lifeOfDays(source);
   return days === Number.POSITIVE_INFINITY ? Number.NaN : days;
 }

@@ -49,7 +49,7 @@ export async function brokenStudy(
   const { world } = buildWorld(opened.scenario, opened.text);
   const loss = relayLoss(world);
   const gateways = gatewaysIn(world);
-  const faults = commonFaults(study.durationS, { gateways, hasRelays: loss.relays > 0 });
+  const faults = commonFaults(study.durationS, { gateways, hasRelays: loss.relays > 0 }, study.warmupS);
   const told = { relayLoss: loss, nodes: study.nodes, gateways };
   if (faults.length === 0) return { ...told, protocols: [] };
   const values = faults.map((fault) => withFaults(opened, fault.faults).slice("faults=".length));

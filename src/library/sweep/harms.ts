@@ -15,7 +15,7 @@ export function harmsTo(
   const usual = inWorldsOf(one, study, struck);
   const harms = faults.flatMap(({ name, strikes }, place) => {
     const arm = armWith(struck, one, place);
-    const harm = arm && harmOf(arm, usual, { strikes, durationS: study.durationS });
+    const harm = arm && harmOf(arm, usual, { strikes, durationS: study.durationS - (study.warmupS ?? 0) });
     return harm === undefined ? [] : [[name, harm]];
   });
   return Object.fromEntries(harms);

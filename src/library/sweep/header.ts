@@ -73,13 +73,15 @@ function clockOf(sensor: object): Pick<StudyHeader, "clock"> {
 }
 
 /** What a reader must know of the study's first world. */
-export function worldIn(store: SweepStore): Pick<StudyHeader, "nodes" | "durationS" | "warnings" | "assumptions"> {
+export function worldIn(
+  store: SweepStore,
+): Pick<StudyHeader, "nodes" | "durationS" | "warmupS" | "warnings" | "assumptions"> {
   return factsOf((factsIn(store) ?? {}) as Partial<WorldFacts>);
 }
 
 /** The same from the facts of one simulation. */
-export function factsOf({ nodes = 0, durationS = 0, warnings = [], assumptions = [] }: Partial<WorldFacts>) {
-  return { nodes, durationS, warnings, assumptions };
+export function factsOf({ nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [] }: Partial<WorldFacts>) {
+  return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
 }
 
 /** What the command line changed for all runs. */

@@ -21,6 +21,7 @@ export type SweepAnswer =
 export interface WorldFacts {
   readonly nodes: number;
   readonly durationS: number;
+  readonly warmupS?: number | undefined;
   readonly sensorUnit: string | null;
   readonly warnings: readonly string[];
   readonly assumptions: readonly string[];

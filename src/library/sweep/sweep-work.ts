@@ -76,8 +76,8 @@ export function* simulation(
       const { digest, metrics, notes, readsTruth, alarms } = result.protocols[names[i]!]!;
       return { arm: id, seed: job.seed, tookS, digest, metrics, notes, readsTruth, ...(alarms && { alarms }) };
     });
-    const { nodes, durationS, sensorUnit, warnings, assumptions } = result;
-    const about: WorldFacts = { nodes, durationS, sensorUnit, warnings, assumptions };
+    const { nodes, durationS, warmupS, sensorUnit, warnings, assumptions } = result;
+    const about: WorldFacts = { nodes, durationS, warmupS, sensorUnit, warnings, assumptions };
     tell({ kind: "finished", finished, about });
   } catch (error) {
     if (arms.length > 1) for (const arm of arms) yield* simulation(job, [arm], tell, read);

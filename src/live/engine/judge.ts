@@ -101,11 +101,11 @@ function worldOf(asked: Asked, opened: OpenedScenario): WorldSpec {
 
 /**
  * A rough answer from the beginning of the first world; none where that world is short anyway, or cannot be cut, or where something
- * breaks: the beginning may not have it, nor what follows from it.
+ * breaks: the beginning may not have it, nor what follows from it. Nor where there is a warm-up, which is not measured.
  */
 function* firstLook({ asked, plan }: Worlds): Generator<Step, Step> {
-  const { durationUs, nodes, faults } = worldOf(asked, plan.opened);
-  if (faults !== undefined) return NO_LOOK;
+  const { durationUs, warmupUs, nodes, faults } = worldOf(asked, plan.opened);
+  if (faults !== undefined || warmupUs !== undefined) return NO_LOOK;
   const samples = nodes.reduce((sum, { sensor }) => sum + (sensor?.count ?? 0), 0);
   if (samples < 2 * LOOK_SAMPLES) return NO_LOOK;
   const lookS = Math.ceil((durationUs / 1e6) * (LOOK_SAMPLES / samples));
@@ -163,7 +163,7 @@ function judgedOf(study: Study, isSpent: boolean, simulated: Simulated): Omit<Ju
   const best = view.sites[0]?.best ?? [];
   return {
     worlds: study.seeds.length,
-    durationS: study.durationS,
+    durationS: study.durationS - (study.warmupS ?? 0),
     lasts: lasting(study.durationS * US_PER_S),
     isSettled: verdict.isSettled,
     headline: forPages(view.answer.headline, study),

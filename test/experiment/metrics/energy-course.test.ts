@@ -4,14 +4,14 @@ import { EnergyCourse } from "../../../src/experiment/metrics/energy-course.ts";
 
 /** What the busiest tenth took, of energies (J) drawn in 50 parts by two nodes and a gateway. */
 function busiestOf(parts) {
-  const course = new EnergyCourse(100);
+  const course = new EnergyCourse();
   let drawnC = 0;
   const board = { supplyV: 2 };
   const nodes = [{ battery: {}, board }, { board }, { battery: {}, board }];
   const world = { spec: { nodes }, kernel: { nowUs: 1 }, chargeC: (node) => (node === 1 ? 1e9 : drawnC) };
-  for (let slice = 1; slice <= 100; slice++) {
-    if (slice % 2 === 0) drawnC += parts[slice / 2 - 1] / 4;
-    course.sliceEnds(slice, world);
+  for (const [part, { reached }] of course.instants({ durationUs: 1000 }).entries()) {
+    drawnC += parts[part] / 4;
+    reached(world);
   }
   return course.busiestTenthJ;
 }

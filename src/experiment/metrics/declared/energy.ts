@@ -72,7 +72,7 @@ export const ENERGY = {
   },
   deaths: {
     type: "number",
-    doc: "nodes that died in the run",
+    doc: "nodes that died in the run, warm-up included",
     of: ({ world }) => world.diedUs.reduce((sum, at) => sum + (at === Number.POSITIVE_INFINITY ? 0 : 1), 0),
     rows: [{ label: "deaths in the run", as: "events" }],
   },
@@ -93,7 +93,7 @@ export const ENERGY = {
   lowestCharge: {
     type: "number",
     isOptional: true,
-    doc: "the lowest charge that any battery with a solar panel had in the run, as a share of its capacity; batteries are full at first",
+    doc: "the lowest charge that any battery with a solar panel had in the run, warm-up included, as a share of its capacity; batteries are full at first",
     of: ({ lowestCharge }) => lowestCharge,
     rows: [{ label: "lowest charge of a battery", as: "percent" }],
   },

@@ -46,7 +46,7 @@ export const WRITING = {
     of: ({ record, computingJ, world }) => {
       const { nowUs } = world.kernel;
       const wholeS = record.answers.wholeTokenS(nowUs);
-      return wholeS === null ? null : (computingJ * wholeS * US_PER_S) / nowUs;
+      return wholeS === null ? null : (computingJ * wholeS * US_PER_S) / (nowUs - (world.spec.warmupUs ?? 0));
     },
     rows: [{ label: "energy a token", as: "energy" }],
   },

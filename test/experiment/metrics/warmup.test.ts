@@ -1,0 +1,165 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { commonFaults } from "../../../src/experiment/common-faults/faults.ts";
+import { AlignmentRecord } from "../../../src/experiment/metrics/alignment.ts";
+import { CoherenceRecord } from "../../../src/experiment/metrics/coherence.ts";
+import { RunRecord } from "../../../src/experiment/metrics/record.ts";
+import { StartupRecord, startupWarnings } from "../../../src/experiment/metrics/startup.ts";
+import type { Metrics } from "../../../src/experiment/result.ts";
+import { run } from "../../../src/experiment/run.ts";
+import { runText, scenarioOf } from "../../support/scenarios.ts";
+
+const FIELD = `title: warm-up
+duration: 20 min
+nodes: { count: 4, placement: { kind: grid, spacing: 25 m } }
+radio: { kind: ieee802154 }
+sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 4 min, lasts: 1 min, magnitude: [15 Hz, 30 Hz] } }
+encoder: { kind: level-hdc, dimensions: 96, range: [20 Hz, 80 Hz] }
+audience: { who: sink, tolerance: 3 Hz, alarm: { outside: [46 Hz, 54 Hz] }, grace: 5 s }
+protocols: { mqtt: , resonance: { threshold: 0.15 } }
+`;
+const ALIGNED = FIELD.replace(/protocols:.*/, "protocols: { resonance-aligned: { alignment: { anchors: 192 } } }");
+const S = 1e6;
+
+const sum = (values: ArrayLike<number>) => Array.from(values).reduce((a, b) => a + (b || 0), 0);
+
+describe("a warm-up", () => {
+  const whole = runText(FIELD);
+
+  it("changes no digest, and leaves out exactly what a run of its length counts", () => {
+    const counts = ["samples", "transmissions", "expectedDeliveries", "events", "falseAlarms", "changes"] as const;
+    fc.assert(
+      fc.property(fc.integer({ min: 60, max: 1100 }), (warmupS) => {
+        const rest = runText(FIELD, [`warmup=${warmupS} s`]);
+        const first = runText(FIELD, [`duration=${warmupS} s`]);
+        expect(rest.warmupS).toBe(warmupS);
+        for (const [name, { digest, metrics }] of Object.entries(whole.protocols)) {
+          const [before, after] = [first, rest].map(({ protocols }) => protocols[name].metrics);
+          expect(rest.protocols[name].digest).toBe(digest);
+          for (const key of [...counts, "anomalousSamples"] as const)
+            expect([key, before[key]! + after[key]!]).toEqual([key, metrics[key]]);
+          for (const key of ["energyJ", "aliveS"] as const)
+            expect(before[key] + after[key]).toBeCloseTo(metrics[key], 6);
+          expect(after.warmupEnergyJ).toBeCloseTo(before.energyJ, 9);
+          expect(after.warmupBytes! + after.bytesOnAir).toBe(metrics.bytesOnAir);
+          expect(after.deliveries).toBeLessThanOrEqual(after.expectedDeliveries);
+          expect(after.busiestTenthJ / after.energyJ).toSatisfy((share: number) => share >= 0.1 && share < 0.2);
+        }
+      }),
+      { numRuns: 4, seed: 1 },
+    );
+  });
+
+  it("of zero changes nothing", () => {
+    expect(runText(FIELD, ["warmup=0 s"])).toEqual(whole);
+  });
+
+  it("keeps what the sink learnt during it", () => {
+    expect(whole.protocols.resonance.metrics.unknownShare).toBeGreaterThan(0);
+    expect(runText(FIELD, ["warmup=5 min"]).protocols.resonance.metrics.unknownShare).toBe(0);
+  });
+
+  it("has to be shorter than the run", () => {
+    expect(() => runText(FIELD, ["warmup=20 min"])).toThrow(expect.objectContaining({ path: ["warmup"] }));
+  });
+
+  it("counts a message published during it neither as sent nor as delivered, however late it arrives", () => {
+    const counted = (warmupUs: number) => {
+      const record = new RunRecord(["node", "sink"], Int32Array.of(-1, 1), new Set(), undefined, warmupUs);
+      record.published(0, 0, 1, 9 * S, 9 * S);
+      record.noted(0, "message-sent", 9 * S);
+      record.published(0, 1, 2, 11 * S, 11 * S);
+      record.delivered(1, "node", 1, 0, 1, 12 * S);
+      record.delivered(1, "node", 2, 0, 1, 12 * S);
+      record.noted(1, "message-arrived", 12 * S, 3);
+      return [record.transmissions, record.deliveries, record.latencyS.quantiles()!.max, record.facts.size];
+    };
+    expect(counted(10 * S)).toEqual([1, 1, 1, 0]);
+    expect(counted(0)).toEqual([2, 2, 3, 2]);
+  });
+
+  it("is left out of the table of nodes, and is in the timeline", () => {
+    const { result, tables } = run(scenarioOf(ALIGNED, ["warmup=5 min"]), () => "", { tables: true });
+    const { metrics } = result.protocols["resonance-aligned"];
+    const { nodes, timeline, events } = tables!;
+    for (const key of ["samples", "transmissions", "deliveries", "bytesOnAir", "missedEvents"] as const)
+      expect([key, sum(nodes[key])]).toEqual([key, metrics[key]]);
+    expect(sum(nodes.transmitJ)).toBeCloseTo(metrics.energyByStateJ.transmit, 9);
+    expect(events.startS.length).toBe(metrics.events);
+    expect(sum(timeline.bytesOnAir)).toBe(metrics.bytesOnAir + metrics.warmupBytes!);
+    expect(metrics.setUp.bytes).toBe(0);
+  });
+
+  it("holds in a forked run, and cannot change at the fork", () => {
+    const forked = (warmup: string) => {
+      const forks = [{ atUs: 120 * S, scenario: scenarioOf(FIELD, [`warmup=${warmup}`, "seed=2"]) }];
+      return run(scenarioOf(FIELD, ["warmup=5 min"]), () => "", { forks }).result;
+    };
+    expect(forked("5 min").protocols.mqtt.metrics.samples).toBe(4 * 90);
+    expect(() => forked("6 min")).toThrow(expect.objectContaining({ path: ["warmup"] }));
+  });
+
+  it("has no common fault in it", () => {
+    const firstS = (warmupS: number) =>
+      Math.min(
+        ...commonFaults(86_400, { gateways: 1, hasRelays: true }, warmupS).flatMap(({ faults }) =>
+          faults.map((fault) => Number.parseInt((fault as { at: string }).at, 10)),
+        ),
+      );
+    expect(firstS(0)).toBeLessThan(7200);
+    expect(firstS(7200)).toBeGreaterThanOrEqual(7200);
+  });
+});
+
+describe("a lifetime after a warm-up", () => {
+  const metricsOf = (...set: string[]): Metrics => runText(ALIGNED, set).protocols["resonance-aligned"].metrics;
+
+  it("is what a battery is seen to last, though the start-up takes much of it", () => {
+    const small = ["nodes.count=1", "battery.capacity=0.1 mAh"];
+    const seen = metricsOf(...small, "duration=6 h").lifeDays!;
+    const projected = metricsOf(...small, "warmup=5 min").lifeDays!;
+    expect([seen.projected, projected.projected]).toEqual([false, true]);
+    expect(Math.abs(projected.firstDead / seen.firstDead - 1)).toBeLessThan(0.02);
+    expect(metricsOf(...small).lifeDays!.firstDead / seen.firstDead).toBeLessThan(0.9);
+  });
+
+  it("is finite for a node that a fault took down during the warm-up", () => {
+    const down = ["nodes.count=1", "faults=[{ kind: down, who: all, at: 2 min }]"];
+    expect(metricsOf(...down, "warmup=5 min").lifeDays!.firstDead).toBeCloseTo(metricsOf(...down).lifeDays!.firstDead);
+  });
+});
+
+describe("the start-up", () => {
+  /** One node that aligns after 10 s and locks after 20 s, and spends 1 B and 1 J a second, and `extra` of each while it starts. */
+  function started(extra: number, isAligned = true) {
+    const [alignment, coherence] = [new AlignmentRecord(1, new Set()), new CoherenceRecord(1)];
+    let nowS = 0;
+    const startup = new StartupRecord(alignment, coherence, () => ({ bytes: nowS + extra, energyJ: nowS + extra }));
+    const noting = [alignment, startup];
+    for (const one of noting) one.noted(0, "aligning", 0);
+    nowS = 10;
+    for (const one of noting) one.noted(0, "alignment-error", nowS * S, isAligned ? 0 : 1, 0.1);
+    for (nowS of [20, 30]) for (const one of [coherence, startup]) one.keptRhythm(0, 0, S, 1, nowS * S);
+    nowS = 100;
+    return startup;
+  }
+  const warnings = (startup: StartupRecord, warmupUs?: number) =>
+    startupWarnings("p", startup, { durationUs: 100 * S, ...(warmupUs && { warmupUs }) }).length;
+
+  it("ends when nodes are both aligned and locked", () => {
+    expect(started(5).completed).toEqual({ endUs: 20 * S, bytes: 25, energyJ: 25 });
+    expect(started(5, false).completed).toBeUndefined();
+  });
+
+  it("is warned of where it dominates, outlasts the warm-up or never ends, and only there", () => {
+    expect([warnings(started(5)), warnings(started(100))]).toEqual([0, 1]);
+    expect([warnings(started(100), 20 * S), warnings(started(100), 19 * S)]).toEqual([0, 1]);
+    expect(warnings(started(5, false), 90 * S)).toBe(1);
+  });
+
+  it("is warned of in a short run of a protocol that aligns, and not of one that does not", () => {
+    const about = (text: string, name: string) =>
+      runText(text, ["duration=4 min"]).warnings.filter((one) => one.startsWith(`${name}: the start-up dominates`));
+    expect([about(ALIGNED, "resonance-aligned").length, about(FIELD, "resonance").length]).toEqual([1, 0]);
+  });
+});

@@ -102,6 +102,14 @@ function traffic(rows: Rows): Section {
   };
 }
 
+const LATENCY_PARTS = [
+  "encodingLatencyS",
+  "encodingWakeUpS",
+  "encodingComputeS",
+  "encodingQueueingS",
+  "networkLatencyS",
+] as const;
+
 function delivery(rows: Rows): Section {
   const members = Math.max(0, ...rows.metrics.map((m) => m.audienceMembers));
   return {
@@ -110,6 +118,8 @@ function delivery(rows: Rows): Section {
       ...declared(rows, "deliveries", "expectedDeliveries", "deliveryRatio"),
       ...declared(rows, "membersReached").map((row) => ({ ...row, label: `${row.label} of ${count(members)}` })),
       ...declared(rows, "latencyS"),
+      // Without time at the source, all latency is the network's.
+      ...(rows.metrics.some((m) => (m.encodingLatencyS?.max ?? 0) > 0) ? declared(rows, ...LATENCY_PARTS) : []),
       // To one member, a message spreads as long as it takes.
       ...(members === 1 ? [] : declared(rows, "spreadS")),
       ...declared(rows, "hops"),
@@ -122,7 +132,9 @@ function energy(rows: Rows): Section {
   return {
     title: "Energy of battery-powered nodes",
     // Of sensors and other parts only where there are any.
-    rows: rows.defined(declared(rows, "energyJ", "energyWithoutIdleListeningJ", "energyByStateJ")),
+    rows: rows.defined(
+      declared(rows, "energyJ", "energyWithoutIdleListeningJ", "energyByStateJ", "acceleratorJ", "acceleratorShare"),
+    ),
   };
 }
 

@@ -39,7 +39,7 @@ import { mediumOf } from "./radio/media.ts";
 import { kernelOf, observersOf } from "./trace/instruments.ts";
 import { Watch } from "./watch.ts";
 import { changesFor, type WorldChange } from "./world-change.ts";
-import { worldFor } from "./world-for.ts";
+import { type EquippedProtocol, worldFor } from "./world-for.ts";
 import type { WorldSpec } from "./world-spec.ts";
 
 export class World implements HostParts {
@@ -75,7 +75,7 @@ export class World implements HostParts {
 
   constructor(
     given: WorldSpec,
-    protocol: Protocol,
+    protocol: EquippedProtocol,
     observers: readonly Observer[] = [],
     changes: readonly WorldChange[] = [],
   ) {

@@ -39,8 +39,8 @@ function rowOf(row: Row, places: readonly number[], reference: number): Html {
 }
 
 /** The tables that explain the key figures of these protocols. @param where a sentence on the factors that they were run with */
-export function detailsOf(rows: readonly Summary[], where = ""): Html {
-  const tables = detailTables(rows).map((one) => ({ ...one, caption: `${one.caption}.${where}` }));
+export function detailsOf(rows: readonly Summary[], where = "", all = rows): Html {
+  const tables = detailTables(rows, all).map((one) => ({ ...one, caption: `${one.caption}.${where}` }));
   return html`${tables.map((one) => protocolTable({ ...one, strong: new Set() }))}`;
 }
 

@@ -27,11 +27,12 @@ export function studyInShort(view: StudyView, options?: TableOptions): string {
   const { width, style, prose } = terminalOf(options);
   const { study, answer, confidence, sites, flip, savings, expected } = view;
   const shown = sites.length <= TABLES_MAX ? sites.filter(({ best }) => best.length > 0) : [];
+  const all = shown.flatMap(({ best }) => best);
   const table = shown.flatMap((site) => [
     "",
     ...(site.label === "" ? [] : prose(`${site.label}:`)),
     ...tableLines(site.best, columnsOf(view), { width, style }),
-    ...detailLines(site.best, style),
+    ...detailLines(site.best, style, all),
   ]);
   const places = answer.places
     .slice(0, PLACES_MAX)

@@ -107,9 +107,9 @@ function bestSection(view: StudyView): Html {
       : view.gauge.kind === "speed"
         ? "Each way to run the model"
         : "Each protocol at its best setting";
-  const details = view.sites
-    .slice(0, DETAILED_SITES_MAX)
-    .map(({ best, label }) => detailsOf(best, label === "" ? "" : ` With ${label}.`));
+  const detailed = view.sites.slice(0, DETAILED_SITES_MAX);
+  const all = detailed.flatMap(({ best }) => best);
+  const details = detailed.map(({ best, label }) => detailsOf(best, label === "" ? "" : ` With ${label}.`, all));
   return html`<section aria-labelledby="best"><h2 id="best">${title}</h2>
 ${protocolTable({ caption, rows: site.best, strong: new Set(), withShortName: true, columns: columnsOf(view) })}${details}
 </section>`;

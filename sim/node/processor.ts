@@ -62,6 +62,8 @@ export class Processors {
   /** By node: batteries ask at each change of load. */
   private readonly lines: Float64Array;
   private readonly reading = new Reading();
+  /** How long the job took whose end a node is reacting to at this moment, µs; 0 at all other times. */
+  private endedUs = 0;
 
   constructor(
     kernel: Kernel,
@@ -99,6 +101,16 @@ export class Processors {
   /** What one sample costs at a node, µs. */
   sampleUs(node: number): number {
     return this.kindSampleUs[this.lines[(node << LINE_BITS) + KIND]];
+  }
+
+  /** For how long a node that publishes at this moment worked on the message, µs: on its sample, and on a job that has just ended. */
+  encodingUs(node: number): number {
+    return this.sampleUs(node) + this.endedUs;
+  }
+
+  /** The part of it that waking the processor took, µs. */
+  wakingUs(node: number): number {
+    return this.of(node).wakeUs * (Math.sign(this.sampleUs(node)) + Math.sign(this.endedUs));
   }
 
   /** Samples count from the node's boot on. */
@@ -208,10 +220,12 @@ export class Processors {
     this.listener.beforeLoadChange(node);
     lines[at + DONE] += this.kernel.nowUs - lines[at + RUNNING_SINCE];
     lines[at + RUNNING_SINCE] = Number.NaN;
-    queue.shift();
+    const { durationUs } = queue.shift()!;
     if (queue.length > 0) this.begin(node, queue[0]);
     else this.listener.afterLoadChange(node);
+    this.endedUs = durationUs;
     this.listener.workDone(node, token);
+    this.endedUs = 0;
   }
 }
 

@@ -13,6 +13,7 @@ import { computed } from "./metrics/declaration.ts";
 import { ALIGNMENT } from "./metrics/declared/alignment.ts";
 import { COHERENCE } from "./metrics/declared/coherence.ts";
 import { DELIVERY } from "./metrics/declared/delivery.ts";
+import { ENCODING } from "./metrics/declared/encoding.ts";
 import { ENERGY } from "./metrics/declared/energy.ts";
 import { MESSAGES } from "./metrics/declared/messages.ts";
 import { RECOVERY } from "./metrics/declared/recovery.ts";
@@ -110,6 +111,7 @@ export function* protocolRun(
   if (world.carrier.isDriven)
     record.traffic.layers.payloadBytesIn =
       one.protocol.payloadBytesIn ?? (one.protocol.drivesRadio ? () => 0 : (frame) => frame.length);
+  record.processors = world.processors;
   record.answers.asked = one.answers;
   const marked = marks.map(({ atUs, reached }) => ({
     atUs,
@@ -173,6 +175,7 @@ export function seenMetrics(world: World, record: RunRecord, members: Int32Array
     ...computed(TRAFFIC, seen),
     ...computed(DELIVERY, seen),
     ...computed(ENERGY, seen),
+    ...computed(ENCODING, seen),
     ...computed(SILENCE, seen),
     ...computed(WRITING, seen),
     ...computed(MESSAGES, seen),

@@ -10,6 +10,7 @@ import type { ALIGNMENT } from "./metrics/declared/alignment.ts";
 import type { BELIEFS } from "./metrics/declared/beliefs.ts";
 import type { COHERENCE } from "./metrics/declared/coherence.ts";
 import type { DELIVERY } from "./metrics/declared/delivery.ts";
+import type { ENCODING } from "./metrics/declared/encoding.ts";
 import type { ENERGY } from "./metrics/declared/energy.ts";
 import type { MESSAGES } from "./metrics/declared/messages.ts";
 import type { RECOVERY } from "./metrics/declared/recovery.ts";
@@ -34,6 +35,7 @@ export interface SeenMetrics
   extends MetricsOf<typeof TRAFFIC>,
     MetricsOf<typeof DELIVERY>,
     MetricsOf<typeof ENERGY>,
+    MetricsOf<typeof ENCODING>,
     MetricsOf<typeof SILENCE>,
     MetricsOf<typeof WRITING>,
     MetricsOf<typeof MESSAGES> {}

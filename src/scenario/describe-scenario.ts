@@ -132,12 +132,22 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
   });
 }
 
-/** One entry of `protocols`: a protocol's settings, and an encoder of its own where it has one. */
-export function describeProtocol<P extends VariantCatalogue, E extends VariantCatalogue>(protocols: P, encoders: E) {
+/** One entry of `protocols`: a protocol's settings, and an encoder or accelerator of its own where it has one. */
+export function describeProtocol<P extends VariantCatalogue, E extends VariantCatalogue, A extends VariantCatalogue>(
+  protocols: P,
+  encoders: E,
+  accelerators: A,
+) {
+  const accelerator = setting({
+    type: "variant",
+    doc: "The accelerator of all sensing nodes while this protocol runs, in place of nodes.accelerator and those of nodes.groups; cpu: none.",
+    catalogue: accelerators,
+    optional: true,
+  });
   return setting({
     type: "variant",
     doc: "A protocol with its settings; left empty, its defaults apply.",
-    catalogue: withMembers(protocols, describe({ encoder: describeEncoder(encoders) })),
+    catalogue: withMembers(protocols, describe({ encoder: describeEncoder(encoders), accelerator })),
   });
 }
 

@@ -7,7 +7,7 @@ import { knownCatalogues } from "./known-catalogues.ts";
 /** The described settings of a scenario, and of each of its protocols. */
 export const scenarioDescription = {
   settings: describeScenario(knownCatalogues),
-  protocol: describeProtocol(knownCatalogues.protocols, knownCatalogues.encoders),
+  protocol: describeProtocol(knownCatalogues.protocols, knownCatalogues.encoders, knownCatalogues.accelerators),
 } as const;
 
 type Known = typeof knownCatalogues;

@@ -51,7 +51,7 @@ export function scenarioJsonSchema({ settings, protocol }: ScenarioDescription, 
         description: "A module of your own, with its settings.",
         ...(own.length > 0 && { allOf: own.map(ofModule) }),
       },
-      ...Object.fromEntries(kinds.map((kind) => [defOf(kind), settingsOfKind(protocol.catalogue, kind)])),
+      ...protocolDefs(protocol.catalogue),
     },
   };
 }
@@ -191,6 +191,18 @@ function namedProtocol(protocol: Variant, kind: string): JsonSchema {
 /** Every name of a protocol can stand for every kind, so that each kind is described once, in a place of its own. */
 const defOf = (kind: string): string => `protocol-${kind}`;
 const protocolRef = (kind: string): JsonSchema => ({ $ref: `#/$defs/${defOf(kind)}` });
+
+/** The settings of each kind of protocol. The accelerator, which is the same for all and long, is described once. */
+function protocolDefs(catalogue: VariantCatalogue): { readonly [name: string]: JsonSchema } {
+  const defs: { [name: string]: JsonSchema } = {};
+  for (const [kind, { parameters }] of Object.entries(catalogue)) {
+    const { accelerator, ...others } = parameters;
+    if (accelerator !== undefined) defs.accelerator ??= membersOf({ accelerator }).accelerator!;
+    const shared = accelerator && { accelerator: { $ref: "#/$defs/accelerator" } };
+    defs[defOf(kind)] = settingsOf(others, { kind: { const: kind }, ...shared });
+  }
+  return defs;
+}
 
 function settingsOfKind(catalogue: VariantCatalogue, kind: string): JsonSchema {
   return settingsOf(catalogue[kind]!.parameters, { kind: { const: kind } });

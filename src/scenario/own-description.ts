@@ -6,7 +6,7 @@ import type { OwnKind } from "../../sim/protocol/own/kind.ts";
 import { compile } from "./compile.ts";
 import { expectation } from "./expectation.ts";
 import { alternatives, type Fault, inWords } from "./fault.ts";
-import { sharedParameters } from "./own-kinds.ts";
+import { sharedParametersOf } from "./own-kinds.ts";
 import { isSettings } from "./shape.ts";
 import { UNITS } from "./units.ts";
 
@@ -31,7 +31,7 @@ const DIMENSIONS = [...Object.keys(UNITS), "sensor"];
 export function descriptionFault(model: OwnKind, place: string): Fault | undefined {
   const { summary, parameters = {} } = model as { readonly summary?: unknown; readonly parameters?: Parameters };
   if (typeof summary !== "string") return { found: `no summary in ${place}`, expected: "one sentence on what it is" };
-  const taken = ["kind", ...Object.keys(sharedParameters(model.ownKind))].find((name) => name in parameters);
+  const taken = ["kind", ...Object.keys(sharedParametersOf(model))].find((name) => name in parameters);
   if (taken !== undefined)
     return { found: `a setting ${taken} in ${place}`, expected: `another name: every ${model.ownKind} has this one` };
   return faultsAmong(parameters, `${place}, parameters`)[0];

@@ -61,16 +61,27 @@ export function isBuiltIn(family: OwnFamily, kind: unknown): boolean {
 }
 
 /** Settings that a kind has beside its own: `from`, and those that all of its family have. */
-export function sharedParameters(family: OwnFamily): VariantCatalogue[string]["parameters"] {
+function sharedParameters(family: OwnFamily): VariantCatalogue[string]["parameters"] {
   const [models, described = models] = CATALOGUES[family] as readonly [VariantCatalogue, VariantCatalogue?];
   const [kind, { parameters = {} }] = Object.entries(models)[0]!;
   const shared = Object.entries(described[kind]!.parameters ?? {}).filter(([name]) => !Object.hasOwn(parameters, name));
   return { ...FROM, ...Object.fromEntries(shared) };
 }
 
+/** Whether a protocol of the user's own has a setting `accelerator`. It keeps it: modules are older than the shared one. */
+export function redefinesAccelerator(model: (OwnKind & Partial<VariantCatalogue[string]>) | undefined): boolean {
+  return model?.ownKind === "protocol" && model.parameters?.accelerator !== undefined;
+}
+
+/** The settings that a kind gets beside its own. */
+export function sharedParametersOf(model: OwnKind): VariantCatalogue[string]["parameters"] {
+  const shared = Object.entries(sharedParameters(model.ownKind));
+  return Object.fromEntries(shared.filter(([name]) => name !== "accelerator" || !redefinesAccelerator(model)));
+}
+
 /** All settings of a kind. */
 export function parametersOf(model: OwnKind & Partial<VariantCatalogue[string]>) {
-  return { ...FROM, ...model.parameters, ...sharedParameters(model.ownKind) };
+  return { ...FROM, ...model.parameters, ...sharedParametersOf(model) };
 }
 
 /** Found by its name, and not listed. */

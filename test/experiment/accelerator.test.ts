@@ -48,7 +48,11 @@ describe("an encoded sample that stays silent", () => {
     const [plain, slim] = [[], SLIM].map((set) => runText(QUIET, set));
     for (const name of ["deadband", "send-all"]) {
       expect(slim.protocols[name].digest).toBe(plain.protocols[name].digest);
-      expect(slim.protocols[name].metrics).toEqual(plain.protocols[name].metrics);
+      expect(slim.protocols[name].metrics).toEqual({
+        ...plain.protocols[name].metrics,
+        acceleratorJ: 0,
+        acceleratorShare: 0,
+      });
     }
     const latency = (result: typeof plain) => result.protocols.resonance.metrics.latencyS!.mean;
     expect(latency(slim) - latency(plain)).toBeCloseTo((1001 - 10) * 1e-6, 9);

@@ -1,15 +1,19 @@
 /** From the settings of a protocol to what is put into a built world. */
 
+import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { Encoder } from "../../../sim/base/encoder.ts";
 import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { TextTable } from "../../../sim/base/texts.ts";
-import type { Protocol } from "../../../sim/host.ts";
+import type { Work } from "../../../sim/host.ts";
 import type { AskedAnswers, SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { WorldChange } from "../../../sim/world-change.ts";
+import { type EquippedProtocol, withAccelerator } from "../../../sim/world-for.ts";
 import { knownCatalogues } from "../../scenario/known-catalogues.ts";
+import { ownNamed, redefinesAccelerator } from "../../scenario/own-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { besideMesh } from "./beside-mesh.ts";
 import { checkKeepsUp } from "./checks.ts";
+import { machinesOf } from "./machines.ts";
 import { aboutMessages, checkFits } from "./messages.ts";
 import { rangeWarnings } from "./range-check.ts";
 import { building, SetupError } from "./setup-error.ts";
@@ -19,7 +23,7 @@ import type { BuiltWorld } from "./world.ts";
 export interface BuiltProtocol {
   readonly name: string;
   readonly kind: string;
-  readonly protocol: Protocol;
+  readonly protocol: EquippedProtocol;
   readonly notes: readonly string[];
   /** What a reader of its results must know, each a sentence; the same one where protocols share an encoder. */
   readonly warnings: readonly string[];
@@ -54,14 +58,19 @@ export function buildProtocol(
   if (isSymbolic(built.context) && model.carriesTexts !== true) throw withoutTexts(name, entry.kind);
   const path = entry.encoder === undefined ? ["encoder"] : ["protocols", name, "encoder"];
   const encoder = encoderOf(entry.encoder ?? settings.encoder, built, path);
-  const context = { ...built.context, encoder };
+  const accelerator = redefinesAccelerator(ownNamed("protocol", entry.kind)?.model) ? undefined : entry.accelerator;
+  // The settings were decoded by this kind's own description.
+  const acceleratorOn: EquippedProtocol["acceleratorOn"] =
+    accelerator && ((board) => acceleratorCatalogue[accelerator.kind].build(accelerator as never, { board }));
+  const nodes = building(["protocols", name, "accelerator"], () => withAccelerator(built.world.nodes, acceleratorOn));
+  const context = { ...built.context, encoder, ...(accelerator && { machines: () => machinesOf(nodes) }) };
   const { protocol, notes, warnings, signsOfLife } = building(["protocols", name], () => ({
     protocol: model.build(entry as never, context),
     notes: model.notes(entry as never, context),
     warnings: (model.warnings?.(entry as never, context) ?? []).map((one) => `${name}: ${one}`),
     signsOfLife: model.signsOfLife(entry as never, context),
   }));
-  checkKeepsUp(name, protocol, built.world.nodes);
+  checkKeepsUp(name, protocol, nodes);
   checkFits(name, protocol, built.world);
   // A protocol that does not encode does not do the encoder's work.
   const used = encoder !== undefined && protocol.sampleWork === encoder.work ? { encoder, path } : undefined;
@@ -74,12 +83,13 @@ export function buildProtocol(
   const others = [
     besideMesh(built, protocol),
     aboutMessages(name, protocol, built),
+    ...(accelerator === undefined ? [] : [aboutAccelerator(accelerator.kind, protocol.sampleWork)]),
     ...(used === undefined || texts === undefined ? [] : [aboutLanguage(used.encoder, texts)]),
   ];
   return {
     name,
     kind: entry.kind,
-    protocol,
+    protocol: acceleratorOn === undefined ? protocol : { ...protocol, acceleratorOn },
     notes: [...notes, ...others.flatMap((one) => one.notes)],
     warnings: [...warnings, ...encoderWarnings(built, used), ...high, ...others.flatMap((one) => one.warnings)],
     signsOfLife,
@@ -87,6 +97,11 @@ export function buildProtocol(
     encoder: used,
     changes: [],
   };
+}
+
+function aboutAccelerator(kind: string, { forAccelerator }: Work) {
+  const use = forAccelerator === true || kind === "cpu" ? "" : " It does not encode this protocol's samples.";
+  return { notes: [`Its nodes have the accelerator ${kind}, in place of nodes.accelerator.${use}`], warnings: [] };
 }
 
 function withoutTexts(name: string, kind: string): SetupError {

@@ -1,5 +1,5 @@
 /** Which settings differ between two scenarios, and which of them a run can take up on its way. */
-import { ownNamed } from "../../scenario/own-kinds.ts";
+import { ownNamed, redefinesAccelerator } from "../../scenario/own-kinds.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "../build/setup-error.ts";
 
@@ -60,7 +60,9 @@ export function differingPaths(before: unknown, after: unknown, path: SettingPat
 function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings): boolean {
   if (first === "protocols") {
     // The user's own nodes are made again with the new settings.
-    const isOwn = inner.length > 0 && ownNamed("protocol", protocols[name]?.kind) !== undefined;
+    const own = ownNamed("protocol", protocols[name]?.kind);
+    if (inner[0] === "accelerator") return redefinesAccelerator(own?.model);
+    const isOwn = inner.length > 0 && own !== undefined;
     return isOwn ? !["kind", "from", "encoder"].includes(inner[0]) : CHANGEABLE.some((one) => one === inner.join("."));
   }
   return first === "seed" || first === "sensor";

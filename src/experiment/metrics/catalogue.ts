@@ -5,6 +5,7 @@ import { ALIGNMENT } from "./declared/alignment.ts";
 import { BELIEFS } from "./declared/beliefs.ts";
 import { COHERENCE } from "./declared/coherence.ts";
 import { DELIVERY } from "./declared/delivery.ts";
+import { ENCODING } from "./declared/encoding.ts";
 import { ENERGY } from "./declared/energy.ts";
 import { MESSAGES } from "./declared/messages.ts";
 import { RECOVERY } from "./declared/recovery.ts";
@@ -20,6 +21,7 @@ export const METRICS: { readonly [name in MetricName]: MetricDescription } = {
   ...TRAFFIC,
   ...DELIVERY,
   ...ENERGY,
+  ...ENCODING,
   ...SILENCE,
   ...WRITING,
   ...MESSAGES,

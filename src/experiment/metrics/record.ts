@@ -6,6 +6,7 @@
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
+import type { Processors } from "../../../sim/node/processor.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { NOT_A_MEMBER } from "../build/audience.ts";
 import { Answers } from "./answers.ts";
@@ -42,6 +43,12 @@ export class RunRecord implements Observer {
   deliveries = 0;
   readonly facts = new Map<Fact, number>();
   readonly latencyS = new Column();
+  /** Its parts before and after publication, and the sums of the stages of the first. */
+  readonly encodingLatencyS = new Column();
+  readonly networkLatencyS = new Column();
+  readonly stagesUs = { wakeUp: 0, compute: 0, queueing: 0 };
+  /** Of the world; without them all time before a publication counts as queueing. */
+  processors: Pick<Processors, "encodingUs" | "wakingUs"> | undefined;
   readonly hops = new Column();
   /** Of each hidden state that arrived with rounded elements. */
   readonly roundingError = new Column();
@@ -58,6 +65,9 @@ export class RunRecord implements Observer {
   private readonly publishedUs = new Column();
   /** From when the latency of each message counts, µs: see {@link published}. */
   private readonly sinceUs = new Column();
+  /** Of the time from then to its publication, how long the processor worked, and the part of that in which it woke up. */
+  private readonly workUs = new Column();
+  private readonly wakeUs = new Column();
   /** Time from publication to the last member reached, or −1. */
   private readonly spreadUs = new Column();
   private readonly timestampMs = new Column();
@@ -137,7 +147,11 @@ export class RunRecord implements Observer {
     this.origin.push(node);
     this.ordinal.push(ordinal);
     this.publishedUs.push(atUs);
-    this.sinceUs.push(this.isRepeated(node, ordinal) ? atUs : takenAtUs);
+    const sinceUs = this.isRepeated(node, ordinal) ? atUs : takenAtUs;
+    const workUs = Math.min(this.processors?.encodingUs(node) ?? 0, atUs - sinceUs);
+    this.sinceUs.push(sinceUs);
+    this.workUs.push(workUs);
+    this.wakeUs.push(Math.min(this.processors?.wakingUs(node) ?? 0, workUs));
     this.spreadUs.push(-1);
   }
 
@@ -151,8 +165,19 @@ export class RunRecord implements Observer {
     this.deliveries++;
     this.reached.add(member);
     this.latencyS.push((atUs - this.sinceUs.at(message)) / US_PER_S);
+    this.splitLatency(message, atUs);
     if (hops > 0) this.hops.push(hops);
     this.spreadUs.set(message, atUs - this.publishedUs.at(message));
+  }
+
+  private splitLatency(message: number, deliveredUs: number): void {
+    const publishedUs = this.publishedUs.at(message);
+    const encodingUs = publishedUs - this.sinceUs.at(message);
+    this.encodingLatencyS.push(encodingUs / US_PER_S);
+    this.networkLatencyS.push((deliveredUs - publishedUs) / US_PER_S);
+    this.stagesUs.wakeUp += this.wakeUs.at(message);
+    this.stagesUs.compute += this.workUs.at(message) - this.wakeUs.at(message);
+    this.stagesUs.queueing += encodingUs - this.workUs.at(message);
   }
 
   /** The message of this origin with this time stamp, or {@link NONE}. Mostly it is one of the last. */

@@ -5,7 +5,7 @@ import { memberCount, NOT_A_MEMBER } from "../build/audience.ts";
 import { type Anomalies, anomaliesOf, samplesTaken } from "./anomalies.ts";
 import { type ChannelLoad, channelLoadOf } from "./channel-load.ts";
 import { type LifeSource, lifeDays } from "./life.ts";
-import { type Baseline, energyOfNode, lifeSourceOf, worstLifeSourceOf } from "./node-energy.ts";
+import { acceleratorJ, type Baseline, energyOfNode, lifeSourceOf, worstLifeSourceOf } from "./node-energy.ts";
 import type { EnergyByState, Life } from "./quantities.ts";
 import type { RunRecord } from "./record.ts";
 import type { Traffic } from "./traffic.ts";
@@ -27,6 +27,8 @@ export interface SeenRun {
   /** Of all battery-powered nodes, J at each board's supply voltage. */
   readonly energyByStateJ: EnergyByState;
   readonly energyJ: number;
+  /** Of this, what accelerators drew; `null` where no battery-powered node has one. */
+  readonly acceleratorJ: number | null;
   /** Of all nodes that computed, those on the mains included. */
   readonly computingJ: number;
   readonly lifeDays: Life | null;
@@ -64,6 +66,7 @@ export function seenRun(world: World, record: RunRecord, members: Int32Array): S
     expectedDeliveries: expectedDeliveries(record, members),
     energyByStateJ: energy,
     energyJ: energy.sleep + energy.cpu + energy.transmit + energy.receive + energy.idleListening + (energy.parts ?? 0),
+    acceleratorJ: acceleratorsJ(world, baseline),
     computingJ: world.spec.nodes.reduce((sum, _, node) => sum + computingJ(energyOfNode(world, node, baseline)), 0),
     lifeDays: lifeDays(sources),
     lifeWithoutIdleListeningDays: lifeDays(lifeSources(world, false, baseline)),
@@ -81,6 +84,11 @@ export function seenRun(world: World, record: RunRecord, members: Int32Array): S
     anomalies: anomaliesOf(world, record),
     repeats: repeatsOf(world.spec.nodes, record),
   };
+}
+
+function acceleratorsJ(world: World, baseline: Baseline): number | null {
+  const fitted = world.spec.nodes.flatMap(({ battery, accelerator }, node) => (battery && accelerator ? [node] : []));
+  return fitted.length === 0 ? null : fitted.reduce((sum, node) => sum + acceleratorJ(world, node, baseline), 0);
 }
 
 function sumOverPanels({ spec }: World, amount: (node: number) => number): number | null {

@@ -55,6 +55,11 @@ const LATER_METRICS = [
   "startupS",
   "startupBytes",
   "startupEnergyJ",
+  "encodingWakeUpS",
+  "encodingComputeS",
+  "encodingQueueingS",
+  "networkLatencyS",
+  "acceleratorShare",
 ] as const;
 
 export const MEASURES: readonly string[] = [...FIRST_METRICS, ...LATER_METRICS];

@@ -1,0 +1,75 @@
+/** What encoding adds to latency and energy. Latencies are of deliveries, so their means add up to that of `latencyS`. */
+import { US_PER_S } from "../../../../sim/base/units.ts";
+import type { Declarations } from "../declaration.ts";
+import type { SeenRun } from "../seen-run.ts";
+
+const meanS =
+  (stage: keyof SeenRun["record"]["stagesUs"]) =>
+  ({ record: { stagesUs, deliveries } }: SeenRun): number | null =>
+    deliveries === 0 ? null : stagesUs[stage] / deliveries / US_PER_S;
+
+export const ENCODING = {
+  encodingLatencyS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "the part of each `latencyS` before the message is published: wake-up, compute and queueing at its source; 0 for a heartbeat",
+    of: ({ record }) => record.encodingLatencyS.quantiles(),
+    rows: [
+      { at: "mean", label: "encoding latency mean", as: "time" },
+      { at: "p50", label: "encoding latency median", as: "time" },
+      { at: "p99", label: "encoding latency p99", as: "time" },
+    ],
+  },
+  encodingWakeUpS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "of its mean, waking the accelerator",
+    of: meanS("wakeUp"),
+    rows: [{ label: "wake-up mean", as: "time" }],
+  },
+  encodingComputeS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "of its mean, loading the model and computing, on the accelerator or the board's processor",
+    of: meanS("compute"),
+    rows: [{ label: "compute mean", as: "time" }],
+  },
+  encodingQueueingS: {
+    type: "number",
+    unit: "s",
+    isOptional: true,
+    doc: "of its mean, the rest: waiting for the processor or for the protocol (a batch, a connection, an alignment)",
+    of: meanS("queueing"),
+    rows: [{ label: "queueing mean", as: "time" }],
+  },
+  networkLatencyS: {
+    type: "quantiles",
+    unit: "s",
+    isOptional: true,
+    doc: "the other part of each `latencyS`: from publication to delivery, with transmit queues, medium access, relays and any work at the receiver",
+    of: ({ record }) => record.networkLatencyS.quantiles(),
+    rows: [
+      { at: "mean", label: "network latency mean", as: "time" },
+      { at: "p50", label: "network latency median", as: "time" },
+      { at: "p99", label: "network latency p99", as: "time" },
+    ],
+  },
+  acceleratorJ: {
+    type: "number",
+    unit: "J",
+    isOptional: true,
+    doc: "of `energyJ`, what accelerators drew at work and asleep; `energyByStateJ` has it in `cpu` and `sleep`; `null` where no battery-powered node has one, as the next",
+    of: ({ acceleratorJ }) => acceleratorJ,
+    rows: [{ label: "accelerator, within processor and sleep", as: "energy" }],
+  },
+  acceleratorShare: {
+    type: "number",
+    isOptional: true,
+    doc: "`acceleratorJ` / `energyJ`",
+    of: ({ acceleratorJ, energyJ }) => (acceleratorJ === null || energyJ === 0 ? null : acceleratorJ / energyJ),
+    rows: [{ label: "accelerator's share", as: "percent" }],
+  },
+} as const satisfies Declarations<SeenRun>;

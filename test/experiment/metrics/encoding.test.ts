@@ -1,0 +1,114 @@
+import { describe, expect, it } from "vitest";
+import { processorOf } from "../../../models/accelerator/processor.ts";
+import { nrf52840 } from "../../../models/board/nrf52840.ts";
+import { detailTables } from "../../../reports/protocols/details.ts";
+import { runAnswerOf } from "../../../reports/verdict/run.ts";
+import { Kernel } from "../../../sim/kernel/kernel.ts";
+import { Processors } from "../../../sim/node/processor.ts";
+import { run } from "../../../src/experiment/run.ts";
+import { runText, scenarioOf } from "../../support/scenarios.ts";
+
+const FIELD = `title: accelerators
+duration: 10 min
+nodes: { count: 4, placement: { kind: grid, spacing: 15 m } }
+radio: { kind: ieee802154 }
+sensor: { kind: episodes, every: 30 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 5 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+encoder: { kind: level-hdc, range: [20 Hz, 80 Hz] }
+protocols: { mqtt: , resonance: { threshold: 0.1 } }
+`;
+const plain = runText(FIELD);
+const tellme = runText(FIELD, ["nodes.accelerator=tellme"]);
+
+describe("the stages of latency", () => {
+  it("add up to it, and show TeLLMe's wake-up", () => {
+    for (const { metrics: m } of [plain, tellme].flatMap(({ protocols }) => Object.values(protocols))) {
+      expect(m.encodingLatencyS!.mean + m.networkLatencyS!.mean).toBeCloseTo(m.latencyS!.mean, 9);
+      expect(m.encodingWakeUpS! + m.encodingComputeS! + m.encodingQueueingS!).toBeCloseTo(m.encodingLatencyS!.mean, 9);
+    }
+    expect(tellme.protocols.resonance.metrics).toMatchObject({ encodingWakeUpS: 0.5, encodingQueueingS: 0 });
+    expect(tellme.protocols.mqtt.metrics.encodingWakeUpS).toBe(0);
+    expect(plain.protocols.resonance.metrics.encodingWakeUpS).toBe(0);
+    expect(plain.protocols.resonance.metrics.encodingComputeS).toBeGreaterThan(0);
+  });
+
+  it("count the wait for a batch as queueing", () => {
+    const { metrics } = runText(FIELD, ["protocols={ send-all: { batch: 65 s } }"]).protocols["send-all"];
+    expect(metrics.encodingQueueingS).toSatisfy((seconds: number) => seconds > 20 && seconds < 65);
+  });
+
+  it("include a job at whose end a node publishes, and no other", () => {
+    const kernel = new Kernel(1);
+    const processor = { ...processorOf(nrf52840), wakeUs: 100, operationsPerS: 1e6 };
+    const seen: number[][] = [];
+    const look = () => void seen.push([processors.encodingUs(0), processors.wakingUs(0)]);
+    const listener = { beforeLoadChange() {}, afterLoadChange() {}, workDone: look };
+    const processors = new Processors(
+      kernel,
+      [processor],
+      [{ sensor: undefined }],
+      { operations: 10, bytes: 0 },
+      listener,
+    );
+    processors.work(0, { operations: 20, bytes: 0 }, 0);
+    kernel.runUntil(1000);
+    look();
+    expect(seen).toEqual([
+      [230, 200],
+      [110, 100],
+    ]);
+  });
+});
+
+describe("an accelerator's energy", () => {
+  it("is its power for the time at work, after the warm-up", () => {
+    const warmed = runText(FIELD, ["nodes.accelerator=tellme", "warmup=5 min"]);
+    for (const { metrics } of [tellme.protocols.resonance, warmed.protocols.resonance]) {
+      // 4.8 W for 500 ms at each sample.
+      expect(metrics.acceleratorJ! / (metrics.samples * 4.8 * 0.5)).toBeCloseTo(1, 1);
+      expect(metrics.acceleratorJ).toBeCloseTo(metrics.energyByStateJ.cpu, 6);
+      expect(metrics.acceleratorShare).toBeGreaterThan(0.99);
+    }
+  });
+
+  it("is its sleep where it has no work, and not known where there is none", () => {
+    const { metrics } = runText(FIELD, ["nodes.accelerator={ kind: tellme, sleepCurrent: 1 mA }"]).protocols.mqtt;
+    expect(metrics.acceleratorJ).toBeCloseTo(metrics.aliveS * 0.001 * 3, 6);
+    expect(plain.protocols.resonance.metrics).toMatchObject({ acceleratorJ: null, acceleratorShare: null });
+  });
+
+  it("is in the short output only where it matters", () => {
+    expect([plain, tellme].map((result) => detailTables(runAnswerOf(result).rows).length)).toEqual([0, 1]);
+  });
+});
+
+describe("a protocol's own accelerator", () => {
+  it("gives what the same one for all nodes gives, and leaves other protocols alone", () => {
+    const own =
+      "protocols={ a: { kind: resonance, threshold: 0.1, accelerator: cpu }, b: { kind: resonance, threshold: 0.1, accelerator: tellme }, c: { kind: resonance, threshold: 0.1 } }";
+    const { a, b, c } = runText(FIELD, ["nodes.accelerator=slim-llama", own], { isChecked: true }).protocols;
+    const [cpu, fpga] = [plain, tellme].map(({ protocols: { resonance } }) => resonance);
+    expect(a).toMatchObject({ digest: cpu.digest, metrics: cpu.metrics, violations: [] });
+    expect(b).toMatchObject({ digest: fpga.digest, metrics: fpga.metrics, violations: [] });
+    expect(c.metrics.encodingWakeUpS).toBeCloseTo(0.001, 9);
+  });
+
+  it("keeps the energy invariants where it draws current asleep", () => {
+    const set = ["protocols.resonance.accelerator={ kind: slim-llama, sleepCurrent: 1 mA }"];
+    expect(runText(FIELD, set, { isChecked: true }).protocols.resonance.violations).toEqual([]);
+  });
+
+  it("has to keep up with the sensor", () => {
+    expect(() => runText(FIELD, ["protocols.resonance.accelerator={ kind: tellme, wakeUp: 1 min }"])).toThrow(
+      expect.objectContaining({ path: ["protocols", "resonance"] }),
+    );
+  });
+
+  it("stays through a fork, and cannot change there", () => {
+    const at = (...set: string[]) => scenarioOf(FIELD, ["protocols.resonance.accelerator=tellme", ...set]);
+    const forked = (change: string) => run(at(), () => "", { forks: [{ atUs: 60e6, scenario: at(change) }] }).result;
+    expect(forked("protocols.resonance.threshold=0.2").protocols.resonance.metrics.encodingWakeUpS).toBe(0.5);
+    expect(() => forked("protocols.resonance.accelerator=cpu")).toThrow(
+      expect.objectContaining({ name: "SetupError" }),
+    );
+  });
+});

@@ -5,6 +5,7 @@ import { ModelError } from "../../sim/base/setting-error.ts";
 import type { Symbols } from "../../sim/base/symbols.ts";
 import type { TextTable } from "../../sim/base/texts.ts";
 import type { Work } from "../../sim/host.ts";
+import type { Backend } from "./text/backend.ts";
 
 /** What an encoder may use while it is built. */
 export interface EncoderContext extends Symbols {
@@ -25,9 +26,10 @@ export interface EncodedText {
 /**
  * Gives each text its vector.
  * @param encoder its name, or the path of a network as the scenario writes it
+ * @param backend default: `wasm`
  * @throws EncoderError where there is no such encoder, or it cannot be used
  */
-export type EncodeTexts = (encoder: string, texts: readonly string[]) => readonly EncodedText[];
+export type EncodeTexts = (encoder: string, texts: readonly string[], backend?: Backend) => readonly EncodedText[];
 
 /** The texts that the scenario's sensor gives. @throws EncoderError where it gives readings */
 export function requireTexts({ texts }: EncoderContext): TextTable {

@@ -5,7 +5,7 @@ import * as Effect from "effect/Effect";
 import type { Request } from "../library/command.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
-import { file, json, seed, set, textFlag } from "./scenario-options.ts";
+import { backend, changesOf, file, json, seed, set, textFlag } from "./scenario-options.ts";
 import { complain, jsonText, print, shown } from "./terminal.ts";
 
 const out = textFlag(
@@ -23,17 +23,17 @@ const batch = Flag.Int("batch").pipe(
 
 export const breakEven = Command.make(
   "break-even",
-  { file, set, seed, batch, out, json },
+  { file, set, backend, seed, batch, out, json },
   Effect.fnUntraced(function* (options) {
     if (options.batch < 1) return yield* wrongInput("--batch has to be 1 or more.");
-    const { file, set, seed, out: path } = options;
+    const { file, seed, out: path } = options;
     // Else a slip of the pen would put the page in the place of a scenario.
     if (path !== undefined && !/\.html?$/i.test(path))
       return yield* wrongInput(
         `--out ${path} names no page.`,
         "Give a file that ends with .html, such as break-even.html.",
       );
-    const study = yield* studyOf(options.batch, { file, set, seed });
+    const study = yield* studyOf(options.batch, { file, set: yield* changesOf(options), seed });
     if (options.json) yield* print(jsonText(study));
     else {
       const { renderBreakEven } = yield* Effect.promise(() => import("../../reports/break-even/table.ts"));

@@ -1,7 +1,7 @@
 /** Measures encoders as asked on the command line. */
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
-import { EncoderError } from "../../models/encoder/encoder-model.ts";
+import type { Backend } from "../../models/encoder/text/backend.ts";
 import type { MeaningEncoder } from "../../models/encoder/text/text-encoder.ts";
 import { encodersInShort } from "../../reports/encoders/in-short.ts";
 import { count } from "../../reports/number.ts";
@@ -15,13 +15,14 @@ import { ENCODER_NAMES, openEncoder } from "../library/encoder/open-encoder.ts";
 import { readPairs } from "../library/encoder/pairs-file.ts";
 import { cacheFolder } from "../library/encoder/vector-cache.ts";
 import { parseQuantity } from "../scenario/quantity.ts";
-import { type Failure, fault, tried, wrongInput } from "./failure.ts";
+import { attempt, type Failure, tried, withoutNeuralEncoder, wrongInput } from "./failure.ts";
 import { logFailure } from "./inspected.ts";
 import { complain, jsonText, print, shown } from "./terminal.ts";
 
 export interface Asked {
   readonly pairs: string | undefined;
   readonly encoder: readonly string[];
+  readonly backend: Backend | undefined;
   readonly mayMiss: string | undefined;
   readonly observer: boolean;
   readonly out: string | undefined;
@@ -34,8 +35,8 @@ export const encodersMeasured = Effect.fnUntraced(function* (asked: Asked) {
   const mayMiss = yield* shareOf(asked.mayMiss ?? MAY_MISS);
   if (asked.out !== undefined) yield* freeFolder(asked.out);
   const question = { ...(yield* questionOf(asked.pairs, mayMiss)), isObserved: asked.observer };
-  const encoders = yield* opened(asked.encoder, question);
-  const result = yield* encoding(() => measureEncoders(encoders, question));
+  const encoders = yield* opened(asked, question);
+  const result = yield* attempt(() => measureEncoders(encoders, question));
   if (asked.json) yield* print(jsonText(result));
   else yield* print(encodersInShort(result, yield* shown));
   if (asked.out !== undefined) yield* writePageOf(result, asked.out);
@@ -52,7 +53,7 @@ const freeFolder = Effect.fnUntraced(function* (folder: string) {
 const writePageOf = Effect.fnUntraced(function* (result: EncodersResult, folder: string) {
   const { encodersFiles } = yield* Effect.promise(() => import("../../reports/encoders/page.ts"));
   const { writePage } = yield* Effect.promise(() => import("../library/sweep/page-folder.ts"));
-  yield* encoding(async () => writePage(folder, await encodersFiles(result)));
+  yield* attempt(async () => writePage(folder, await encodersFiles(result)));
   yield* complain(`The page is ${join(folder, REPORT_FILE)}.`);
 });
 
@@ -82,32 +83,27 @@ const questionOf = Effect.fnUntraced(function* (file: string | undefined, mayMis
   return asked;
 });
 
-/** The encoders with all texts encoded. Of those that nobody named, one whose packages are missing is left out. */
-const opened = Effect.fnUntraced(function* (names: readonly string[], { pairs }: Question) {
+/** The encoders with all texts encoded. A default encoder whose packages are missing is left out, unless a back end is selected. */
+const opened = Effect.fnUntraced(function* ({ encoder: names, backend }: Asked, { pairs }: Question) {
   const texts = [...new Set(pairs.flatMap(({ first, second }) => [first, second]))];
   const encoders: MeaningEncoder[] = [];
   for (const name of names.length > 0 ? new Set(names) : ENCODER_NAMES) {
-    const encoder = encoding(async () => {
-      const one = await openEncoder(name, { onEncode: (texts) => announce(name, texts) });
+    const encoder = attempt(async () => {
+      const one = await openEncoder(name, { backend, onEncode: (texts) => announce(name, texts) });
       await one.vectorsOf(texts);
       return one;
     });
-    const found = yield* names.length > 0
+    const found = yield* names.length > 0 || backend !== undefined
       ? encoder
       : Effect.catch(encoder, ({ sentences }) => Effect.as(complain(`${name} is left out.`, ...sentences), undefined));
     if (found !== undefined) encoders.push(found);
   }
+  if (backend !== undefined && encoders.every((one) => one.backend === undefined))
+    return yield* withoutNeuralEncoder(backend);
   return encoders;
 });
 
 /** Said before some seconds of work, which the next call does not need. */
 function announce(name: string, texts: number): void {
   Effect.runFork(complain(`${name} encodes ${count(texts)} texts. Their vectors are kept in ${cacheFolder()}.`));
-}
-
-function encoding<A>(work: () => Promise<A>): Effect.Effect<A, Failure> {
-  return Effect.tryPromise({
-    try: work,
-    catch: (error) => (error instanceof EncoderError ? wrongInput(error.message, error.hint) : fault(error)),
-  });
 }

@@ -1,7 +1,7 @@
 /** `resonance encoders`: whether encoders of texts notice what people notice. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
-import { json, listFlag, switchFlag, textFlag } from "./scenario-options.ts";
+import { backend, json, listFlag, switchFlag, textFlag } from "./scenario-options.ts";
 
 const flags = {
   pairs: textFlag(
@@ -14,6 +14,7 @@ const flags = {
     "name",
     "letter-grams, use-lite, or the path of a model.json, and a projection such as use-lite:4096; may be given several times (default: the first two)",
   ),
+  backend,
   mayMiss: textFlag("may-miss", "share", "Share of the changes in meaning that may be missed (default: 5 %)"),
   observer: switchFlag(
     "observer",

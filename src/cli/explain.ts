@@ -6,7 +6,7 @@ import * as Effect from "effect/Effect";
 import { readTime } from "../experiment/explain/asked-time.ts";
 import { versionSentence } from "../experiment/result-changes.ts";
 import { attempt } from "./failure.ts";
-import { argument, json, set, textFlag, timeOf } from "./scenario-options.ts";
+import { argument, backend, changesOf, json, set, textFlag, timeOf } from "./scenario-options.ts";
 import { complain, jsonText, print } from "./terminal.ts";
 
 const run = argument("run", "A scenario file, a folder of results or a checkpoint.json");
@@ -37,8 +37,8 @@ async function scenarioOf(folder: string): Promise<string | undefined> {
 
 export const explain = Command.make(
   "explain",
-  { run, ...flags, set, json },
-  Effect.fnUntraced(function* ({ run, event, node, protocol, set, json }) {
+  { run, ...flags, set, backend, json },
+  Effect.fnUntraced(function* ({ run, event, node, protocol, set, backend, json }) {
     const atUs = (event !== undefined ? readTime(event) : undefined) ?? (yield* timeOf("--event", event));
     const { rerunInThread } = yield* Effect.promise(() => import("./thread.ts"));
     const { explainedText } = yield* Effect.promise(() => import("./explain-text.ts"));
@@ -46,7 +46,9 @@ export const explain = Command.make(
     const scenario = yield* attempt(() => scenarioOf(run));
     if (scenario !== undefined)
       yield* complain(`${run} keeps what many runs came to: this is the one of its scenario, ${scenario}.`);
-    const job = { kind: "explain", run: scenario ?? run, set, protocol, question } as const;
+    const file = scenario ?? run;
+    const changes = yield* changesOf({ file, set, backend }, "run");
+    const job = { kind: "explain", run: file, set: changes, protocol, question } as const;
     const explained = yield* rerunInThread(job);
     yield* print(json ? jsonText(explained) : explainedText(explained));
     const { drifted, storedBy } = explained;

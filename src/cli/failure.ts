@@ -2,6 +2,7 @@
 import * as Data from "effect/Data";
 import * as Effect from "effect/Effect";
 import { errorExitCode } from "effect/Runtime";
+import { EncoderError } from "../../models/encoder/encoder-model.ts";
 import { systemReason } from "../library/system-reason.ts";
 
 /** Exit codes; 0 is success and 130 an interruption (Ctrl-C). */
@@ -27,6 +28,14 @@ export class Failure extends Data.TaggedError("Failure")<{
 /** The input or the usage is wrong. */
 export function wrongInput(...sentences: readonly string[]): Failure {
   return new Failure({ sentences, exitCode: EXIT.wrongInput });
+}
+
+/** `--backend` was given, and would have no effect. */
+export function withoutNeuralEncoder(backend: string): Failure {
+  return wrongInput(
+    `--backend ${backend} applies to neural encoders, and none is selected.`,
+    "Select use-lite or a network of your own, or leave out --backend.",
+  );
 }
 
 /** The run found something wrong. */
@@ -58,6 +67,7 @@ const ABOUT_INPUT = [
 /** Something that should not have happened; or input that is wrong, or a file that the system refuses: no faults of the program. */
 export function fault(error: unknown): Failure {
   if (error instanceof Failure) return error;
+  if (error instanceof EncoderError) return wrongInput(error.message, error.hint);
   if (error instanceof Error && ABOUT_INPUT.includes(error.name)) return wrongInput(error.message);
   const { code = "", path } = (error ?? {}) as NodeJS.ErrnoException;
   if (path !== undefined && REFUSALS.includes(code)) {

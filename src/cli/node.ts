@@ -3,7 +3,7 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { attempt } from "./failure.ts";
-import { file, json, set, switchFlag, type TypedFor, textFlag } from "./scenario-options.ts";
+import { backend, changesOf, file, json, set, switchFlag, type TypedFor, textFlag } from "./scenario-options.ts";
 import { complain } from "./terminal.ts";
 
 const name = Flag.String("name").pipe(
@@ -33,11 +33,11 @@ const streams = textFlag(
 );
 const stepped = switchFlag("stepped", "Take the time from stdin, step by step, so that runs repeat exactly");
 
-const flags = { file, set, json, name, protocol, peers, listen, streams, stepped };
+const flags = { file, set, backend, json, name, protocol, peers, listen, streams, stepped };
 
 export const node = Command.make("node", flags, (options) =>
   Effect.acquireUseRelease(
-    attempt(() => sessionOf(options)),
+    Effect.flatMap(changesOf(options), (set) => attempt(() => sessionOf({ ...options, set }))),
     (session) =>
       attempt(() => session.open().then(() => session.ended)).pipe(Effect.onInterrupt(() => complain("Interrupted."))),
     (session) => Effect.promise(() => session.close()),

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
+import type { Backend } from "../../models/encoder/text/backend.ts";
 import { REPORT_FILE } from "../experiment/store/layout.ts";
 import type { Request } from "../library/command.ts";
 import type { Draft } from "../library/result-folder.ts";
@@ -13,6 +14,8 @@ import type { KeptFiles, Outcome, RunJob } from "./port.ts";
 import { lookFlags, looksOf } from "./profile-options.ts";
 import {
   argument,
+  backend,
+  changesOf,
   file,
   json,
   seed,
@@ -52,8 +55,10 @@ const saveAt = textFlag(
 const outputs = { out, withLog, saveAt, full, json, markdown };
 const changes = { seed, set };
 
-export const run = Command.make("run", { file, only, ...changes, faults, ...outputs, ...lookFlags }, (options) =>
-  lookedAt(options, { isResumed: false, isFresh: false }),
+export const run = Command.make(
+  "run",
+  { file, only, ...changes, backend, faults, ...outputs, ...lookFlags },
+  (options) => lookedAt(options, { isResumed: false, isFresh: false }),
 ).pipe(Command.withDescription("Run a scenario: every protocol in it, in the same world"));
 
 const checkpoint = argument("checkpoint", "A checkpoint.json, or the result folder that holds it");
@@ -76,6 +81,7 @@ export const resume = Command.make(
 interface Asked extends TypedFor<typeof changes & typeof outputs & typeof lookFlags> {
   readonly file: string;
   readonly only?: string | undefined;
+  readonly backend?: Backend | undefined;
   readonly faults?: boolean;
 }
 
@@ -110,8 +116,9 @@ const runAsked = Effect.fnUntraced(function* (asked: Asked, how: How) {
 });
 
 /** The scenario with what was changed of it. */
-const requestOf = Effect.fnUntraced(function* ({ file, set, seed, only }: Asked) {
-  const request: Request = { file, set, seed };
+const requestOf = Effect.fnUntraced(function* (asked: Asked) {
+  const { file, seed, only } = asked;
+  const request: Request = { file, set: yield* changesOf(asked), seed };
   if (only === undefined) return request;
   const { withOnly } = yield* Effect.promise(() => import("./only.ts"));
   const names = only.split(",").map((name) => name.trim());

@@ -4,7 +4,9 @@ import type { Command } from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import * as Option from "effect/Option";
-import { type Failure, wrongInput } from "./failure.ts";
+import { BACKENDS, type Backend } from "../../models/encoder/text/backend.ts";
+import type { SourceKind } from "./backend.ts";
+import { attempt, type Failure, wrongInput } from "./failure.ts";
 
 /** What was typed for some flags and arguments. */
 export type TypedFor<Flags extends Command.Config> = Command.Config.Infer<Flags>;
@@ -41,6 +43,24 @@ export const set = listFlag(
   "path=value",
   'Change a setting, e.g. --set "nodes.count=50"; may be given several times',
 );
+
+export const backend = optional(
+  Flag.Literals("backend", BACKENDS),
+  "Back end of neural encoders: wasm (default; the same bits on every machine) or native (faster; needs @tensorflow/tfjs-node)",
+);
+
+/** The `--set` texts, followed by those that `--backend` stands for. */
+export function changesOf(
+  {
+    file,
+    set,
+    backend,
+  }: { readonly file: string; readonly set: readonly string[]; readonly backend?: Backend | undefined },
+  kind: SourceKind = "file",
+): Effect.Effect<readonly string[], Failure> {
+  if (backend === undefined) return Effect.succeed(set);
+  return attempt(async () => [...set, ...(await import("./backend.ts")).backendChanges(backend, { file, set }, kind)]);
+}
 
 export const json = switchFlag("json", "Print one JSON document");
 

@@ -9,7 +9,17 @@ import type { SweepListeners } from "../library/sweep/swept.ts";
 import { asExpected } from "./expected.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
 import { progressLine } from "./progress.ts";
-import { file, json, listFlag, optional, switchFlag, textFlag, withLog } from "./scenario-options.ts";
+import {
+  backend,
+  changesOf,
+  file,
+  json,
+  listFlag,
+  optional,
+  switchFlag,
+  textFlag,
+  withLog,
+} from "./scenario-options.ts";
 import { judged, pageInto, printVerdict } from "./study-page.ts";
 import { complain, jsonText, print } from "./terminal.ts";
 
@@ -54,7 +64,7 @@ const faults = switchFlag(
 
 export const sweep = Command.make(
   "sweep",
-  { file, set, seed, seeds, workers, out, until, shard, flip, faults, withLog, json },
+  { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json },
   Effect.fnUntraced(function* (asked) {
     const isUntilCertain = asked.until !== undefined;
     const part = yield* shardOf(asked.shard);
@@ -69,7 +79,9 @@ export const sweep = Command.make(
         "--until certain needs all results, and a shard has only some: leave one of the two out.",
       );
     const folder = asked.out ?? join("out", `sweep-${basename(asked.file, extname(asked.file))}`);
-    const request = { file: asked.file, seed: asked.seed, set: asked.set, seeds: asked.seeds, flip: asked.flip };
+    const set = yield* changesOf(asked, "sweep");
+    const request = { file: asked.file, seed: asked.seed, set, seeds: asked.seeds, flip: asked.flip };
+    yield* attempt(async () => (await import("./backend.ts")).checkSweepBackend(request));
     const own = {
       ...(asked.workers !== undefined && { workers: asked.workers }),
       ...(part !== undefined && { shard: part }),

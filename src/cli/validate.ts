@@ -3,16 +3,18 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { blocking } from "./blocking.ts";
 import { wrongInput } from "./failure.ts";
-import { file, json, set, switchFlag } from "./scenario-options.ts";
+import { backend, changesOf, file, json, set, switchFlag } from "./scenario-options.ts";
 import { complain, jsonText, leftAsideSentence, print } from "./terminal.ts";
 
 const resolved = switchFlag("resolved", "Print the scenario with every default filled in");
 
 export const validate = Command.make(
   "validate",
-  { file, set, json, resolved },
-  Effect.fnUntraced(function* ({ file, set, json, resolved }) {
+  { file, set, backend, json, resolved },
+  Effect.fnUntraced(function* (options) {
+    const { file, json, resolved } = options;
     if (json && resolved) return yield* wrongInput("--json and --resolved exclude each other.");
+    const set = yield* changesOf(options);
     const { csvFacts, messageFacts } = yield* Effect.promise(() => import("./log-facts.ts"));
     const { summarySentence } = yield* Effect.promise(() => import("../library/draft/log-summary.ts"));
     const { messageSentence } = yield* Effect.promise(() => import("../library/draft/texts-summary.ts"));

@@ -1,6 +1,7 @@
 /** Runs that can be done again: a scenario file, a result folder, or a checkpoint. */
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import type { EncodeTexts } from "../../models/encoder/encoder-model.ts";
 import type { FileTexts } from "../experiment/build/file-texts.ts";
 import { type Checkpoint, CheckpointError, checkpointFrom } from "../experiment/checkpoint/checkpoint.ts";
 import type { Fork } from "../experiment/checkpoint/forked.ts";
@@ -87,7 +88,7 @@ export function textOf({ parts }: OpenedRun): FileTexts {
   const ownerOf = (written: string) => (owners.get(written) ?? parts[0].opened).text;
   return Object.assign((written: string) => ownerOf(written)(written), {
     long: (written: string) => ownerOf(written).long?.(written),
-    encoded: (encoder: string, texts: readonly string[]) => ownerOf(encoder).encoded!(encoder, texts),
+    encoded: (...job: Parameters<EncodeTexts>) => ownerOf(job[0]).encoded!(...job),
   });
 }
 

@@ -129,9 +129,9 @@ function textsOf(texts: ReadonlyMap<string, string | LogText>, files: readonly O
     const content = texts.get(path);
     return typeof content === "object" ? content.pieces() : undefined;
   };
-  const encoded: EncodeTexts = (encoder, some) => {
+  const encoded: EncodeTexts = (encoder, some, backend = "wasm") => {
     const file = files.find(({ written }) => written === encoder);
-    return encodedTexts(file?.absolute ?? encoder, some, file?.sha256);
+    return encodedTexts({ encoder: file?.absolute ?? encoder, backend, texts: some }, file?.sha256);
   };
   return Object.assign(text, { long, encoded });
 }

@@ -8,6 +8,7 @@ import { bits32, type Key, keyOf } from "../../../sim/base/chance.ts";
 import type { Work } from "../../../sim/host.ts";
 import { Tally } from "../kernels/tally.ts";
 import { multiply, TernaryMatrix } from "../kernels/ternary-matrix.ts";
+import type { Backend } from "./backend.ts";
 import { quantise } from "./quantise.ts";
 import type { MeaningEncoder } from "./text-encoder.ts";
 
@@ -16,6 +17,7 @@ const KEY = keyOf("projection", "encoder");
 
 export class Projected implements MeaningEncoder {
   readonly name: string;
+  readonly backend: Backend | undefined;
   readonly dimensions: number;
   readonly #encoder: MeaningEncoder;
   readonly #matrix: TernaryMatrix;
@@ -23,6 +25,7 @@ export class Projected implements MeaningEncoder {
 
   constructor(encoder: MeaningEncoder, dimensions: number) {
     this.name = `${encoder.name}:${dimensions}`;
+    this.backend = encoder.backend;
     this.dimensions = dimensions;
     this.#encoder = encoder;
     this.#matrix = new TernaryMatrix(randomTrits(KEY, dimensions * encoder.dimensions), dimensions, encoder.dimensions);

@@ -4,6 +4,7 @@ import { cosineDistance } from "../../../sim/base/cosine.ts";
 import type { Codeword, Encoder } from "../../../sim/base/encoder.ts";
 import type { Work } from "../../../sim/host.ts";
 import { comparisonWork } from "../kernels/comparison.ts";
+import type { Backend } from "./backend.ts";
 
 /** Nothing is nearer than this to a vector that is not of this codebook. */
 const UNRELATED = 1;
@@ -12,6 +13,7 @@ export class TextCodebook implements Encoder {
   readonly dimensions: number;
   readonly work: Work;
   readonly language: string | undefined;
+  readonly backend: Backend | undefined;
   readonly #codewords: readonly Codeword[];
   /** The first text with these components: received vectors mostly are one of ours. */
   readonly #numbers = new Map<string, number>();
@@ -20,8 +22,10 @@ export class TextCodebook implements Encoder {
    * @param components of each text's codeword, by its number
    * @param language the only one that the encoder knows; left out: it knows none, or nobody says which
    * @param works what encoding each text costs. A run books the mean for every sample, since a node's samples cost alike in it.
+   * @param backend that computed the vectors, if the encoder is neural
    */
-  constructor(components: readonly Int8Array[], works: readonly Work[], language?: string) {
+  constructor(components: readonly Int8Array[], works: readonly Work[], language?: string, backend?: Backend) {
+    this.backend = backend;
     this.language = language;
     this.dimensions = components[0].length;
     this.#codewords = components.map((one) => ({ components: one }));

@@ -5,10 +5,13 @@
  * enters a run is the vector's quantised form (see `quantise.ts`): small integers, the same on every machine.
  */
 import type { Work } from "../../../sim/host.ts";
+import type { Backend } from "./backend.ts";
 
-/** An encoder of texts. The same text has the same vector, to the last bit, on every machine. */
+/** An encoder of texts. The same text has the same vector, to the last bit, on every machine, unless the back end is native. */
 export interface MeaningEncoder {
   readonly name: string;
+  /** Of neural encoders only. */
+  readonly backend?: Backend | undefined;
   /** Components of each vector. */
   readonly dimensions: number;
   /** A vector for each text, in their order. Its length has no meaning: compare directions. */

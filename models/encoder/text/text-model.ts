@@ -1,6 +1,7 @@
 /** Encoders of texts as scenarios name them. */
 import { defineModel, setting } from "../../../sim/base/parameters.ts";
 import { type EncoderContext, EncoderError, requireTexts } from "../encoder-model.ts";
+import { BACKENDS, type Backend } from "./backend.ts";
 import { LetterGrams } from "./letter-grams.ts";
 import { type Quantisation, quantise } from "./quantise.ts";
 import { TextCodebook } from "./text-codebook.ts";
@@ -33,6 +34,14 @@ const numbers = setting({
   type: "boolean",
   optional: true,
   doc: "Whether numbers belong to what a text means. false: texts that differ in numbers alone are the same, so that neither a new reading nor the number of a machine is news; codes such as E218 stay. Left out: they do.",
+});
+
+const backend = setting({
+  type: "choice",
+  options: BACKENDS,
+  default: "wasm",
+  doc: "The TensorFlow.js back end that computes the vectors: wasm gives the same bits on every machine; native is faster, needs @tensorflow/tfjs-node, and its last bits differ between machines.",
+  source: "own choice: reproducible results",
 });
 
 /** Texts as they are encoded. */
@@ -77,9 +86,9 @@ export const letterGrams = defineModel({
 export const useLite = defineModel({
   summary: "Encodes English sentences by a network, the Universal Sentence Encoder lite; needs optional packages",
   source: "D. Cer et al., Universal Sentence Encoder, arXiv 1803.11175, 2018",
-  parameters: { form, projection, numbers },
-  build: ({ form, projection, numbers }, context: EncoderContext) =>
-    byNetwork(projected("use-lite", projection), { form, numbers, language: "English" }, context),
+  parameters: { form, projection, numbers, backend },
+  build: ({ form, projection, numbers, backend }, context: EncoderContext) =>
+    byNetwork(projected("use-lite", projection), { form, numbers, backend, language: "English" }, context),
 });
 
 export const network = defineModel({
@@ -93,9 +102,10 @@ export const network = defineModel({
     form,
     projection,
     numbers,
+    backend,
   },
-  build: ({ model, form, projection, numbers }, context: EncoderContext) =>
-    byNetwork(projected(model, projection), { form, numbers }, context),
+  build: ({ model, form, projection, numbers, backend }, context: EncoderContext) =>
+    byNetwork(projected(model, projection), { form, numbers, backend }, context),
 });
 
 /** An encoder's name with the projection of its vectors, as the library takes it. */
@@ -106,22 +116,24 @@ function projected(encoder: string, dimensions: number | undefined): string {
 interface NetworkSettings {
   readonly form: keyof typeof FORMS;
   readonly numbers: boolean | undefined;
+  readonly backend: Backend;
   /** The only one that it knows. */
   readonly language?: string;
 }
 
 function byNetwork(
   encoder: string,
-  { form, numbers, language }: NetworkSettings,
+  { form, numbers, backend, language }: NetworkSettings,
   context: EncoderContext,
 ): TextCodebook {
   const texts = meant(requireTexts(context).texts, numbers);
   if (context.encoded === undefined) throw new Error("Networks are opened by the library, which was not asked.");
-  const encoded = context.encoded(encoder, texts);
+  const encoded = context.encoded(encoder, texts, backend);
   return new TextCodebook(
     encoded.map(({ vector }) => quantise(vector, FORMS[form])),
     encoded.map(({ work }) => work),
     language,
+    backend,
   );
 }
 

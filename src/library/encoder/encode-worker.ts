@@ -1,11 +1,13 @@
 /** The thread that encodes texts while another one waits for it. */
 import { type EncodedText, EncoderError } from "../../../models/encoder/encoder-model.ts";
+import type { Backend } from "../../../models/encoder/text/backend.ts";
 import { answerWaiting } from "../waited-thread.ts";
 import { openEncoder } from "./open-encoder.ts";
 
 export interface EncodeJob {
   /** As {@link openEncoder} takes it. */
   readonly encoder: string;
+  readonly backend: Backend;
   readonly texts: readonly string[];
 }
 
@@ -15,9 +17,9 @@ export type EncodeAnswer =
 
 await answerWaiting(answer);
 
-async function answer({ encoder, texts }: EncodeJob): Promise<EncodeAnswer> {
+async function answer({ encoder, backend, texts }: EncodeJob): Promise<EncodeAnswer> {
   try {
-    const opened = await openEncoder(encoder);
+    const opened = await openEncoder(encoder, { backend });
     const vectors = await opened.vectorsOf(texts);
     return { kind: "encoded", texts: vectors.map((vector, at) => ({ vector, work: opened.workOf(texts[at]!) })) };
   } catch (error) {

@@ -21,25 +21,24 @@ const KEPT_MAX = 8;
 
 /**
  * The vectors of texts.
- * @param encoder as {@link openEncoder} takes it
  * @param version of the network, where it is a file: its hash
  * @throws EncoderError
  */
-export function encodedTexts(encoder: string, texts: readonly string[], version = ""): readonly EncodedText[] {
+export function encodedTexts(job: EncodeJob, version = ""): readonly EncodedText[] {
   const key = createHash("sha256")
-    .update(JSON.stringify([encoder, version, texts]))
+    .update(JSON.stringify([job, version]))
     .digest("hex");
   const before = kept.get(key);
   if (before !== undefined) return before;
-  const encoded = inThread({ encoder, texts });
+  const encoded = inThread(job);
   if (kept.size >= KEPT_MAX) kept.clear();
   kept.set(key, encoded);
   return encoded;
 }
 
 /** @throws EncoderError as the thread found it */
-function inThread({ encoder, texts }: EncodeJob): readonly EncodedText[] {
-  const answer = waitedFor<EncodeJob, EncodeAnswer>(PROGRAM(), { encoder, texts });
+function inThread(job: EncodeJob): readonly EncodedText[] {
+  const answer = waitedFor<EncodeJob, EncodeAnswer>(PROGRAM(), job);
   if (answer.kind === "encoded") return answer.texts;
   throw new UnusableEncoderError(answer.message, answer.path, answer.hint);
 }

@@ -37,7 +37,9 @@ export async function measureEncoders(
   for (const encoder of encoders) {
     const space = await spaceOf(encoder, texts);
     const operations = texts.reduce((sum, text) => sum + encoder.workOf(text).operations, 0) / texts.length;
-    results.push(...FORMS.map((form) => resultOf(space, form, { pairs, mayMiss, operations })));
+    const { backend } = encoder;
+    for (const form of FORMS)
+      results.push({ ...resultOf(space, form, { pairs, mayMiss, operations }), ...(backend && { backend }) });
     spaces.push(space);
   }
   return {
@@ -59,8 +61,9 @@ export async function measureEncoders(
 /** An encoder's vectors of these texts. */
 export async function spaceOf(encoder: MeaningEncoder, texts: readonly string[]): Promise<Space> {
   const vectors = await encoder.vectorsOf(texts);
-  const { name, dimensions } = encoder;
-  return { name, dimensions, vectors: new Map(texts.map((text, i) => [text, vectors[i]!])) };
+  // Tables, charts and CSV files show the name, so it includes a back end that is not the default.
+  const name = encoder.backend === "native" ? `${encoder.name} (native)` : encoder.name;
+  return { name, dimensions: encoder.dimensions, vectors: new Map(texts.map((text, i) => [text, vectors[i]!])) };
 }
 
 interface Measured extends Pick<Question, "pairs" | "mayMiss"> {

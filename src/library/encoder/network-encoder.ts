@@ -1,14 +1,16 @@
 /** A network as an encoder of texts: it is loaded when a text comes whose vector is not known yet. */
 import type { EncodedText } from "../../../models/encoder/encoder-model.ts";
+import type { Backend } from "../../../models/encoder/text/backend.ts";
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { Network } from "./network.ts";
-import { inWebAssembly } from "./tensorflow.ts";
+import { onBackend } from "./tensorflow.ts";
 import type { VectorCache } from "./vector-cache.ts";
 
 export interface NetworkSource {
   readonly name: string;
   readonly dimensions: number;
+  readonly backend: Backend;
   readonly open: () => Promise<Network>;
   /** What its matrices take in memory; left out: not known, and never loaded. */
   readonly modelBytes?: number;
@@ -17,6 +19,7 @@ export interface NetworkSource {
 export class NetworkEncoder implements MeaningEncoder {
   readonly name: string;
   readonly dimensions: number;
+  readonly backend: Backend;
   readonly #source: NetworkSource;
   readonly #cache: VectorCache;
   readonly #known = new Map<string, EncodedText>();
@@ -29,6 +32,7 @@ export class NetworkEncoder implements MeaningEncoder {
     this.#onEncode = onEncode;
     this.name = source.name;
     this.dimensions = source.dimensions;
+    this.backend = source.backend;
     this.#source = source;
     this.#cache = cache;
   }
@@ -63,7 +67,7 @@ export class NetworkEncoder implements MeaningEncoder {
   }
 
   async #encode(texts: readonly string[]): Promise<void> {
-    const encoded = await inWebAssembly(async () => {
+    const encoded = await onBackend(this.backend, async () => {
       this.#network ??= this.#source.open();
       const network = await this.#network;
       this.#onEncode?.(texts.length);

@@ -1,10 +1,11 @@
 /** Encodes texts by a network. */
 import { type EncodedText, EncoderError } from "../../../models/encoder/encoder-model.ts";
+import type { Backend } from "../../../models/encoder/text/backend.ts";
 import type { Cut } from "../../../models/encoder/text/word-pieces.ts";
 import type { Work } from "../../../sim/host.ts";
 import type { ModelFiles } from "./model-files.ts";
 import { workOfNetwork } from "./network-work.ts";
-import type { GraphModel, Port, Tensor, TensorFlow } from "./tensorflow.ts";
+import { type GraphModel, onBackend, type Port, type Tensor, type TensorFlow } from "./tensorflow.ts";
 
 /** So many pieces of a text are read; the rest is left out. Own choice: attention takes time by the square of the length. */
 const MOST_PIECES = 512;
@@ -18,6 +19,8 @@ export class Network {
   readonly #compute: Computation;
   readonly #cut: Cut;
   readonly #works = new Map<number, Work>();
+  /** The same network in WebAssembly. Back ends split a graph into different kernels, and a node's work must not depend on that. */
+  #reference: Network = this;
 
   private constructor(tf: TensorFlow, compute: Computation, cut: Cut, dimensions: number) {
     this.#tf = tf;
@@ -30,7 +33,13 @@ export class Network {
    * @param file what errors call it
    * @throws EncoderError where it cannot run, does not read pieces of texts, or gives something else than a vector a text
    */
-  static async open(tf: TensorFlow, { artifacts, cut }: ModelFiles, file: string): Promise<Network> {
+  static async open(backend: Backend, files: ModelFiles, file: string): Promise<Network> {
+    const network = await onBackend(backend, (tf) => Network.#load(tf, files, file));
+    if (backend !== "wasm") network.#reference = await Network.open("wasm", files, file);
+    return network;
+  }
+
+  static async #load(tf: TensorFlow, { artifacts, cut }: ModelFiles, file: string): Promise<Network> {
     const model = await tf
       .loadGraphModel({ load: async () => artifacts })
       .catch((error: Error) => Promise.reject(unusable(file, error)));
@@ -46,7 +55,7 @@ export class Network {
     return new Network(tf, compute, cut, dimensions!);
   }
 
-  /** Texts of equal length are computed together, which changes no bit; a text without letters is a zero vector. */
+  /** Texts of equal length are computed together, which changes no bit in WebAssembly; a text without letters is a zero vector. */
   async encode(texts: readonly string[]): Promise<readonly EncodedText[]> {
     const pieces = texts.map((text) => this.#cut(text).slice(0, MOST_PIECES));
     const encoded: EncodedText[] = new Array(texts.length);
@@ -63,7 +72,7 @@ export class Network {
     pieces: readonly (readonly number[])[],
     encoded: EncodedText[],
   ): Promise<void> {
-    const work = this.#works.get(length) ?? (await this.#count(pieces[all[0]!]!));
+    const work = this.#works.get(length) ?? (await onBackend("wasm", () => this.#reference.#count(pieces[all[0]!]!)));
     this.#works.set(length, work);
     const atOnce = Math.max(1, Math.floor(PIECES_AT_ONCE / length));
     for (let from = 0; from < all.length; from += atOnce) {

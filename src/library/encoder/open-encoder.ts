@@ -3,13 +3,14 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { EncoderError } from "../../../models/encoder/encoder-model.ts";
+import type { Backend } from "../../../models/encoder/text/backend.ts";
 import { LetterGrams } from "../../../models/encoder/text/letter-grams.ts";
 import { Projected } from "../../../models/encoder/text/projected.ts";
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import { readModel } from "./model-files.ts";
 import { Network } from "./network.ts";
-import { NetworkEncoder } from "./network-encoder.ts";
-import { INSTALL, missing, SENTENCES, tensorFlow, VERSION } from "./tensorflow.ts";
+import { NetworkEncoder, type NetworkSource } from "./network-encoder.ts";
+import { INSTALL, missing, SENTENCES, VERSION } from "./tensorflow.ts";
 import { cacheFolder, VectorCache } from "./vector-cache.ts";
 
 /** The encoders that need no file of one's own. */
@@ -19,6 +20,8 @@ export const ENCODER_NAMES = ["letter-grams", "use-lite"] as const;
 const PROJECTED_MAX = 65_536;
 
 export interface OpenOptions {
+  /** The back end of a neural encoder. Default: `wasm`. */
+  readonly backend?: Backend | undefined;
   /** The folder where vectors are kept. Default: {@link cacheFolder}. */
   readonly cache?: string;
   /** Told how many texts a network is about to encode, since their vectors are not kept yet. */
@@ -45,11 +48,18 @@ export async function openEncoder(name: string, options: OpenOptions = {}): Prom
 }
 
 async function openPlain(name: string, options: OpenOptions): Promise<MeaningEncoder> {
-  const { cache = cacheFolder(), onEncode } = options;
+  const { backend = "wasm", cache = cacheFolder(), onEncode } = options;
+  const cached = (source: NetworkSource, identity: string) => {
+    const folder = `${identity}-${VERSION}${backend === "wasm" ? "" : `-${backend}`}`;
+    return new NetworkEncoder(source, new VectorCache(cache, folder, source.dimensions), onEncode);
+  };
   if (name === "letter-grams") return new LetterGrams();
-  if (name === "use-lite")
-    return new NetworkEncoder(useLite, new VectorCache(cache, `use-lite-${VERSION}`, useLite.dimensions), onEncode);
-  if (/\.json$/i.test(name)) return openOwn(name, cache, onEncode);
+  if (name === "use-lite") return cached(useLite(backend), name);
+  if (/\.json$/i.test(name)) {
+    const files = readModel(resolve(name));
+    const network = await Network.open(backend, files, name);
+    return cached({ name, backend, dimensions: network.dimensions, open: async () => network }, files.hash);
+  }
   throw new EncoderError(
     `There is no encoder ${JSON.stringify(name)} for texts.`,
     [],
@@ -61,23 +71,22 @@ async function openPlain(name: string, options: OpenOptions): Promise<MeaningEnc
  * The Universal Sentence Encoder lite, a small transformer.
  * Source: D. Cer et al., "Universal Sentence Encoder", arXiv 1803.11175, 2018; weights by Google, Apache-2.0.
  */
-const useLite = {
-  name: "use-lite",
-  dimensions: 512,
-  /** 4,927,402 weights of four bytes. The table of word pieces is read for a text's own pieces only. */
-  modelBytes: 4 * 4_927_402,
-  open: () => {
-    useLiteNetwork ??= openUseLite();
-    return useLiteNetwork;
-  },
-};
-
-/** Loaded once, since it takes a second. */
-let useLiteNetwork: Promise<Network> | undefined;
-
-async function openUseLite(): Promise<Network> {
-  return Network.open(await tensorFlow(), readModel(modelOfPackage()), SENTENCES);
+function useLite(backend: Backend): NetworkSource {
+  return {
+    name: "use-lite",
+    backend,
+    dimensions: 512,
+    /** 4,927,402 weights of four bytes. The table of word pieces is read for a text's own pieces only. */
+    modelBytes: 4 * 4_927_402,
+    open: () => {
+      useLiteNetworks[backend] ??= Network.open(backend, readModel(modelOfPackage()), SENTENCES);
+      return useLiteNetworks[backend];
+    },
+  };
 }
+
+/** Loaded once per back end, since it takes a second. */
+const useLiteNetworks: { [backend in Backend]?: Promise<Network> } = {};
 
 function modelOfPackage(): string {
   const { resolve: find } = createRequire(import.meta.url);
@@ -95,12 +104,4 @@ function modelOfPackage(): string {
       `Install that: ${INSTALL}`,
     );
   return join(dirname(manifest), "dist", "model.json");
-}
-
-async function openOwn(name: string, cache: string, onEncode: OpenOptions["onEncode"]): Promise<MeaningEncoder> {
-  const files = readModel(resolve(name));
-  const network = await Network.open(await tensorFlow(), files, name);
-  const { dimensions } = network;
-  const source = { name, dimensions, open: () => Promise.resolve(network) };
-  return new NetworkEncoder(source, new VectorCache(cache, `${files.hash}-${VERSION}`, dimensions), onEncode);
 }

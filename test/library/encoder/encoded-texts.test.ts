@@ -1,11 +1,11 @@
-import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { loadScenario } from "../../../src/library/load-scenario.ts";
 import { run } from "../../../src/library/run.ts";
 import { isInstalled } from "../../support/installed.ts";
-import { writeNetwork } from "./small-network.ts";
+import { writeNetwork, writeScenario } from "./small-network.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "encoded-"));
 beforeAll(() => {
@@ -16,21 +16,7 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-const texts = ["hot", "Hot!", "cold", "COLD cold", "hot", "hot cold"];
-const scenario = join(folder, "texts.yaml");
-writeFileSync(
-  join(folder, "log.csv"),
-  ["timestamp,text", ...texts.map((text, i) => `${1_767_225_600 + 60 * i},${text}`)].join("\n"),
-);
-writeFileSync(
-  scenario,
-  `title: texts
-topology: line
-sensor: { kind: text, file: log.csv }
-encoder: { kind: network, model: model.json, form: steps }
-protocols: { resonance: { vector: i8, route: tree } }
-`,
-);
+const scenario = writeScenario(folder);
 
 describe.skipIf(!isInstalled("@energetic-ai/core"))("a network named in a scenario", () => {
   it("decides what is sent, and is another one where its weights are others", () => {

@@ -63,3 +63,22 @@ export function writeNetwork(folder: string, node: readonly object[] = GRAPH): s
   writeFileSync(join(folder, "vocab.json"), JSON.stringify(["", "[UNK]", "hot", "cold"]));
   return file;
 }
+
+/** Writes the network, a log of texts and a scenario that encodes them with it. @returns the path of the scenario */
+export function writeScenario(folder: string): string {
+  writeNetwork(folder);
+  const texts = ["hot", "Hot!", "cold", "COLD cold", "hot", "hot cold"];
+  const rows = texts.map((text, i) => `${1_767_225_600 + 60 * i},${text}`);
+  writeFileSync(join(folder, "log.csv"), ["timestamp,text", ...rows].join("\n"));
+  const scenario = join(folder, "texts.yaml");
+  writeFileSync(
+    scenario,
+    `title: texts
+topology: line
+sensor: { kind: text, file: log.csv }
+encoder: { kind: network, model: model.json, form: steps }
+protocols: { resonance: { vector: i8, route: tree } }
+`,
+  );
+  return scenario;
+}

@@ -14,8 +14,8 @@ it("asks the library for projected vectors where a scenario wants them", () => {
       return texts.map(() => ({ vector: Float32Array.of(1, -1), work: { operations: 1, bytes: 1 } }));
     },
   };
-  useLite.build({ form: "binary", projection: 4096 }, context);
-  useLite.build({ form: "binary", projection: undefined }, context);
-  network.build({ model: "own/model.json", form: "binary", projection: 64 }, context);
+  useLite.build({ form: "binary", projection: 4096, backend: "wasm" }, context);
+  useLite.build({ form: "binary", projection: undefined, backend: "wasm" }, context);
+  network.build({ model: "own/model.json", form: "binary", projection: 64, backend: "wasm" }, context);
   expect(asked).toEqual(["use-lite:4096", "use-lite", "own/model.json:64"]);
 });

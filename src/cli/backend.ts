@@ -1,0 +1,71 @@
+/** `--backend`: selects the back end of every neural encoder in a scenario, as `--set` does for one. */
+import type { Backend } from "../../models/encoder/text/backend.ts";
+import type { Request } from "../library/command.ts";
+import { onBackend } from "../library/encoder/tensorflow.ts";
+import { openRun } from "../library/opened-run.ts";
+import { readScenario } from "../library/scenario-file.ts";
+import { unlessFailing } from "../library/unless-failing.ts";
+import { type LoadResult, parseScenario } from "../scenario/load.ts";
+import type { Scenario } from "../scenario/resolved.ts";
+import { samplesOf } from "../scenario/sweep/cells.ts";
+import { loadSweep } from "../scenario/sweep/load.ts";
+import { withoutNeuralEncoder } from "./failure.ts";
+
+type Source = Pick<Request, "file" | "set">;
+
+/** How commands find their scenarios. None where the input is invalid: the command itself reports that. */
+const SCENARIOS_OF = {
+  file: ({ file, set }: Source): readonly Scenario[] => {
+    const read = readScenario(file);
+    return read.ok ? valid(parseScenario(read.bytes, { file, set })) : [];
+  },
+  /** Also a result folder or a checkpoint. */
+  run: ({ file, set }: Source): readonly Scenario[] => {
+    const last = unlessFailing(() => openRun(file, set))?.parts.at(-1);
+    return last === undefined ? [] : [last.opened.scenario];
+  },
+  /** One scenario for each swept value. */
+  sweep: ({ file, set }: Source): readonly Scenario[] => {
+    const read = readScenario(file);
+    const study = read.ok ? loadSweep(read.bytes, { file, set }) : read;
+    if (!study.ok) return [];
+    return [...samplesOf(study.axes, study.except)].flatMap(({ parameters }) => valid(study.scenario(parameters)));
+  },
+};
+
+export type SourceKind = keyof typeof SCENARIOS_OF;
+
+const valid = (loaded: LoadResult): readonly Scenario[] => (loaded.ok ? [loaded.scenario] : []);
+
+/**
+ * The `--set` texts that select a back end.
+ * @throws Failure where no encoder is neural
+ */
+export function backendChanges(backend: Backend, source: Source, kind: SourceKind): readonly string[] {
+  const scenarios = SCENARIOS_OF[kind](source);
+  const paths = new Set(scenarios.flatMap(neuralEncoders).map(({ path }) => path));
+  if (scenarios.length > 0 && paths.size === 0) throw withoutNeuralEncoder(backend);
+  return [...paths].map((path) => `${path}.backend=${backend}`);
+}
+
+/**
+ * Loads the native back end if a sweep selects it, so that the sweep stops with one error instead of failing in every run.
+ * @throws EncoderError where it cannot be loaded
+ */
+export async function checkSweepBackend(source: Source): Promise<void> {
+  const read = readScenario(source.file);
+  // Most sweeps need not be parsed twice.
+  if (!read.ok || ![read.bytes, ...source.set].some((text) => text.includes("native"))) return;
+  const encoders = SCENARIOS_OF.sweep(source).flatMap(neuralEncoders);
+  if (encoders.some(({ backend }) => backend === "native")) await onBackend("native", async () => {});
+}
+
+function neuralEncoders({ settings }: Scenario): readonly { readonly path: string; readonly backend: Backend }[] {
+  const own = Object.entries(settings.protocols).map(([name, { encoder }]) => ({
+    path: `protocols.${name}.encoder`,
+    encoder,
+  }));
+  return [{ path: "encoder", encoder: settings.encoder }, ...own].flatMap(({ path, encoder }) =>
+    encoder?.kind === "use-lite" || encoder?.kind === "network" ? [{ path, backend: encoder.backend }] : [],
+  );
+}

@@ -1,0 +1,5 @@
+/** `npm run test:native`: tests that need a working @tensorflow/tfjs-node (models/encoder/README.md), and fail without one. */
+import { defineConfig } from "vitest/config";
+import usual from "../../vitest.config.ts";
+
+export default defineConfig({ test: { ...usual.test, include: ["test/bench/native-backend.ts"] } });

@@ -1,0 +1,84 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import { parse } from "yaml";
+import type { Backend } from "../../models/encoder/text/backend.ts";
+import { RESOLVED_FILE } from "../../src/experiment/store/layout.ts";
+import { MESSAGE_PAIRS } from "../../src/library/encoder/message-pairs.ts";
+import { openEncoder } from "../../src/library/encoder/open-encoder.ts";
+import { resonance } from "../cli/launch.ts";
+import { temporaryFolder } from "../cli/temporary.ts";
+import { writeScenario } from "../library/encoder/small-network.ts";
+import { VECTORS_DIGEST, vectorsDigest } from "../support/vectors-digest.ts";
+
+const { folder, remove } = temporaryFolder();
+afterAll(remove);
+const scenario = writeScenario(folder);
+const TEXTS = [...new Set(MESSAGE_PAIRS.flatMap(({ first, second }) => [first, second]))];
+
+async function encode(backend: Backend, cache: string, texts = TEXTS) {
+  const encoder = await openEncoder("use-lite", { backend, cache: join(folder, cache) });
+  const startMs = performance.now();
+  const vectors = await encoder.vectorsOf(texts);
+  const tookMs = performance.now() - startMs;
+  return {
+    tookMs,
+    components: vectors.flatMap((vector) => [...vector]),
+    work: texts.map((text) => encoder.workOf(text)),
+  };
+}
+
+/** Runs a command that must succeed. @returns its stdout */
+function command(cache: string, ...words: string[]): string {
+  const { code, stdout, stderr } = resonance(words, { env: { RESONANCE_CACHE: join(folder, cache) } });
+  expect(code, stderr).toBe(0);
+  return stdout;
+}
+
+it("computes nearly WebAssembly's vectors and the same work, and caches them separately", async () => {
+  const wasm = await encode("wasm", "shared");
+  const native = await encode("native", "shared");
+  const largest = wasm.components.reduce((most, one, i) => Math.max(most, Math.abs(one - native.components[i]!)), 0);
+  // No difference at all would mean a fallback, or a shared cache.
+  expect(largest).toBeGreaterThan(0);
+  expect(largest).toBeLessThan(1e-5);
+  expect(native.work).toEqual(wasm.work);
+  expect((await encode("wasm", "shared")).components).toEqual(wasm.components);
+  expect((await encode("native", "shared")).components).toEqual(native.components);
+  const [wasmAgain, nativeAgain] = [await encode("wasm", "empty"), await encode("native", "empty")];
+  const [first, second] = [native.tookMs / wasm.tookMs, nativeAgain.tookMs / wasmAgain.tookMs];
+  console.log(
+    `${TEXTS.length} texts, native ÷ WebAssembly time: ${first.toFixed(2)} with loading, ${second.toFixed(2)} once loaded; largest difference ${largest.toExponential(0)}`,
+  );
+});
+
+it("leaves WebAssembly's vectors as they are", async () => {
+  await encode("native", "before", ["Oil low"]);
+  expect(await vectorsDigest()).toBe(VECTORS_DIGEST);
+});
+
+it("is named by resonance encoders", () => {
+  const { encoders } = JSON.parse(command("encoders", "encoders", "--backend", "native", "--json"));
+  const backends = encoders.map(({ encoder, backend }: Record<string, string>) => [encoder, backend]);
+  expect(Object.fromEntries(backends)).toEqual({ "letter-grams": undefined, "use-lite (native)": "native" });
+});
+
+it("runs a scenario, and replays it on the same back end", () => {
+  const out = join(folder, "run");
+  const { protocols } = JSON.parse(
+    command("run-cache", "run", scenario, "--backend", "native", "--out", out, "--json"),
+  );
+  expect(protocols.resonance.metrics.transmissions).toBe(3);
+  expect(parse(readFileSync(join(out, RESOLVED_FILE), "utf8")).encoder.backend).toBe("native");
+  command("replay-cache", "replay", out, "--verify");
+  for (const cache of ["run-cache", "replay-cache"])
+    expect(readdirSync(join(folder, cache, "vectors"))).toEqual([expect.stringMatching(/-native$/)]);
+});
+
+it("does not reuse a sweep's results of the other back end", () => {
+  const words = ["sweep", scenario, "--seeds", "2", "--workers", "2", "--out", join(folder, "sweep")];
+  command("wasm-cache", ...words);
+  command("native-cache", ...words, "--backend", "native");
+  // Only a simulation fills the cache.
+  expect(readdirSync(join(folder, "native-cache", "vectors"))).toEqual([expect.stringMatching(/-native$/)]);
+});

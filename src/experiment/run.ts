@@ -13,6 +13,7 @@ import { buildForked, checkInstant, type Fork } from "./checkpoint/forked.ts";
 import { whatHappened } from "./common-faults/happened.ts";
 import { checked } from "./expect/check.ts";
 import { understood } from "./expect/expected.ts";
+import { idleListeningWarnings } from "./metrics/idle-listening.ts";
 import { type Mark, protocolRun } from "./protocol-run.ts";
 import { ownCodeWarnings, repeated } from "./repeatable.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
@@ -130,7 +131,12 @@ export function resultOf(built: Built, protocols: RunResult["protocols"], found:
     ...(built.faults && { faults: built.faults, happened: whatHappened(built.faults, durationS) }),
     ...(expect && { expectations: checked(understood(expect), protocols) }),
     leavesOpen: leftOpenIn(scenario.settings),
-    warnings: [...built.warnings, ...ownCodeWarnings(built, protocols), ...found],
+    warnings: [
+      ...built.warnings,
+      ...ownCodeWarnings(built, protocols),
+      ...found,
+      ...idleListeningWarnings([Object.values(protocols).map(({ metrics }) => metrics)]),
+    ],
     assumptions: [
       ...aboutParts(world, protocols),
       ...assumptionsOf(

@@ -1,6 +1,7 @@
 /** What a thread of a sweep does: it simulates. */
 import { join, sep } from "node:path";
 import { SetupError } from "../../experiment/build/setup-error.ts";
+import { idleListeningWarnings } from "../../experiment/metrics/idle-listening.ts";
 import { runStepwise } from "../../experiment/run.ts";
 import type { StoredArm } from "../../experiment/sweep/missing.ts";
 import type { Finished } from "../../experiment/sweep/store.ts";
@@ -76,7 +77,10 @@ export function* simulation(
       const { digest, metrics, notes, readsTruth, alarms } = result.protocols[names[i]!]!;
       return { arm: id, seed: job.seed, tookS, digest, metrics, notes, readsTruth, ...(alarms && { alarms }) };
     });
-    const { nodes, durationS, warmupS, sensorUnit, warnings, assumptions } = result;
+    const { nodes, durationS, warmupS, sensorUnit, assumptions } = result;
+    // A study judges idle listening by all its results, not by these few.
+    const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)]);
+    const warnings = result.warnings.filter((one) => !idle.includes(one));
     const about: WorldFacts = { nodes, durationS, warmupS, sensorUnit, warnings, assumptions };
     tell({ kind: "finished", finished, about });
   } catch (error) {

@@ -1,0 +1,32 @@
+import { describe, expect, it } from "vitest";
+import { idleListeningWarnings, idleListeningWarningsOf } from "../../../src/experiment/metrics/idle-listening.ts";
+import type { Arm } from "../../../src/experiment/sweep/study.ts";
+import { runText } from "../../support/scenarios.ts";
+
+const RING = `title: ring
+duration: 10 min
+nodes: { count: 4 }
+topology: { kind: ring, link: { kind: lossy, bitRate: 250 kbit/s } }
+sensor: { kind: vibration, every: 10 s }
+protocols: { mqtt: , send-all: }
+`;
+const idle = (share: number, airtimeS = 1) => ({ energyJ: 1, energyWithoutIdleListeningJ: 1 - share, airtimeS });
+
+describe("the warning of idle listening", () => {
+  it("is given above 95 % of every protocol's energy, unless bytes are compared", () => {
+    const groups = [[idle(0.96), idle(0.99)], [idle(0.94), idle(0.99)], [idle(1, 0)], []];
+    expect(groups.map((group) => idleListeningWarnings([group]).length)).toEqual([1, 0, 0, 0]);
+  });
+
+  it("is in a run over a topology, and gone with its remedy", () => {
+    const count = (...set: string[]) => runText(RING, set).warnings.filter((one) => /^Idle listening/.test(one)).length;
+    expect([count(), count("topology.link=ideal", "radio={ kind: ieee802154 }")]).toEqual([1, 0]);
+  });
+
+  it("is given for a sweep in which any combination of factors has it", () => {
+    const arm = (count: number, share: number) =>
+      ({ circumstances: { "nodes.count": count }, worlds: [idle(share), undefined] }) as unknown as Arm;
+    expect(idleListeningWarningsOf([arm(1, 0.5), arm(2, 0.99), arm(2, 0.98)])).toHaveLength(1);
+    expect(idleListeningWarningsOf([arm(1, 0.5), arm(1, 0.99), arm(2, 0.5)])).toEqual([]);
+  });
+});

@@ -1,6 +1,6 @@
 /** The warning that idle listening hides what protocols do to lifetimes. */
 import { canonical } from "../sweep/canonical.ts";
-import type { Arm, Measures } from "../sweep/study.ts";
+import type { Measures, Study } from "../sweep/study.ts";
 
 /** Above this share of the energy, the rest is within the 5 % that count as no difference (`src/verdict/need.ts`). */
 const IDLE_SHARE_MAX = 0.95;
@@ -28,11 +28,12 @@ export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): r
   ];
 }
 
-/** The same for the arms of a sweep. */
-export function idleListeningWarningsOf(arms: readonly Arm[]): readonly string[] {
-  const groups = Map.groupBy(arms, ({ circumstances }) => canonical(circumstances));
+/** A study with that warning, where its results call for it. */
+export function withIdleListeningWarning(study: Study): Study {
+  const groups = Map.groupBy(study.arms, ({ circumstances }) => canonical(circumstances));
   const results = [...groups.values()].map((group) =>
     group.flatMap(({ worlds }) => worlds.flatMap((one) => one ?? [])),
   );
-  return idleListeningWarnings(results.filter(({ length }) => length > 0));
+  const found = idleListeningWarnings(results.filter(({ length }) => length > 0));
+  return found.length === 0 ? study : { ...study, warnings: [...study.warnings, ...found] };
 }

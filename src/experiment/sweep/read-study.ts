@@ -1,7 +1,7 @@
 /** Reads a study from a store's results. */
 import type { AlarmFate } from "../alarm-fate.ts";
 import { metricsRead } from "../expect/expected.ts";
-import { idleListeningWarningsOf } from "../metrics/idle-listening.ts";
+import { withIdleListeningWarning } from "../metrics/idle-listening.ts";
 import { measuresIn, type PlacedArm, parametersByArm, partedBy } from "./arms.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
 import type { Dropped } from "./dropped.ts";
@@ -58,7 +58,7 @@ export function readStudy(store: SweepStore, { flip, dropped = {}, ...header }: 
   });
   const failures = failuresOf(store, header.code);
   const results = flip === undefined ? { arms } : flipOf(store, flip, arms);
-  return { ...header, warnings: [...header.warnings, ...idleListeningWarningsOf(results.arms)], ...results, failures };
+  return withIdleListeningWarning({ ...header, ...results, failures });
 }
 
 /** The arms of every cell, in the order of the plan. */

@@ -1,6 +1,6 @@
 /** The plan and the results of a study in memory: a sweep's folder without the folder. */
 import type { AlarmFate } from "../../experiment/alarm-fate.ts";
-import { idleListeningWarningsOf } from "../../experiment/metrics/idle-listening.ts";
+import { withIdleListeningWarning } from "../../experiment/metrics/idle-listening.ts";
 import { measuresIn, type PlacedArm, parametersByArm, partedBy } from "../../experiment/sweep/arms.ts";
 import { visitNumbers } from "../../experiment/sweep/flat-metrics.ts";
 import { type ArmRow, inJobs } from "../../experiment/sweep/missing.ts";
@@ -130,7 +130,6 @@ export class Results {
         ...(hasFates && { fates: results.map((one) => one?.alarms) }),
       };
     });
-    const warnings = [...header.warnings, ...idleListeningWarningsOf(arms)];
-    return { ...header, warnings, arms, failures: this.#failures };
+    return withIdleListeningWarning({ ...header, arms, failures: this.#failures });
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { idleListeningWarnings, idleListeningWarningsOf } from "../../../src/experiment/metrics/idle-listening.ts";
-import type { Arm } from "../../../src/experiment/sweep/study.ts";
+import { idleListeningWarnings, withIdleListeningWarning } from "../../../src/experiment/metrics/idle-listening.ts";
+import type { Arm, Study } from "../../../src/experiment/sweep/study.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const RING = `title: ring
@@ -26,7 +26,8 @@ describe("the warning of idle listening", () => {
   it("is given for a sweep in which any combination of factors has it", () => {
     const arm = (count: number, share: number) =>
       ({ circumstances: { "nodes.count": count }, worlds: [idle(share), undefined] }) as unknown as Arm;
-    expect(idleListeningWarningsOf([arm(1, 0.5), arm(2, 0.99), arm(2, 0.98)])).toHaveLength(1);
-    expect(idleListeningWarningsOf([arm(1, 0.5), arm(1, 0.99), arm(2, 0.5)])).toEqual([]);
+    const warningsOf = (arms: Arm[]) => withIdleListeningWarning({ arms, warnings: [] } as unknown as Study).warnings;
+    expect(warningsOf([arm(1, 0.5), arm(2, 0.99), arm(2, 0.98)])).toHaveLength(1);
+    expect(warningsOf([arm(1, 0.5), arm(1, 0.99), arm(2, 0.5)])).toEqual([]);
   });
 });

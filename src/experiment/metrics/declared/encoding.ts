@@ -1,7 +1,8 @@
 /** What encoding adds to latency and energy. Latencies are of deliveries, so their means add up to that of `latencyS`. */
-import { US_PER_S } from "../../../../sim/base/units.ts";
 import type { Declarations } from "../declaration.ts";
 import type { SeenRun } from "../seen-run.ts";
+
+const US_PER_S = 1e6;
 
 const meanS =
   (stage: keyof SeenRun["record"]["stagesUs"]) =>

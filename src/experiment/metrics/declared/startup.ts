@@ -1,8 +1,9 @@
 /** Metrics of the start-up and the warm-up, which all others leave out where there is a warm-up. */
-import { US_PER_S } from "../../../../sim/base/units.ts";
 import type { Declarations } from "../declaration.ts";
 import type { RunRecord } from "../record.ts";
 import type { StartupRecord } from "../startup.ts";
+
+const US_PER_S = 1e6;
 
 export const STARTUP = {
   startupS: {

@@ -20,7 +20,15 @@ const { resonance, "resonance-por": resonancePor, por, deadband, "send-all": sen
 const { lorawan } = knownCatalogues.protocols;
 const { asking, inference } = knownCatalogues.protocols;
 const latentStream = knownCatalogues.protocols["latent-stream"];
-const resonant = { threshold: 0.3, vector: "trit5", semanticDedup: 0, ...flood } as const;
+const resonant = {
+  threshold: 0.3,
+  vector: "trit5",
+  semanticDedup: 0,
+  framing: "protobuf",
+  alignment: "off",
+  phase: "off",
+  ...flood,
+} as const;
 
 const phase = {
   coupling: "pulse",
@@ -29,6 +37,18 @@ const phase = {
   search: 500_000,
   guard: 5000,
   period: 125_000,
+} as const;
+
+const resonanceAligned = knownCatalogues.protocols["resonance-aligned"];
+const alignment = {
+  with: "gateway",
+  encoders: undefined,
+  anchors: 12,
+  frame: 64,
+  noise: 0.01,
+  residual: 0.1,
+  probe: 2_000_000,
+  replaced: 6_000_000,
 } as const;
 
 const FORWARDS = [
@@ -124,15 +144,16 @@ export const PROTOCOLS: { readonly [name: string]: Protocol } = {
     { ...resonant, route: "tree", filter: { scope: "own" } },
     { ...context, audience: "sink" },
   ),
-  "resonance-aligned": knownCatalogues.protocols["resonance-aligned"].build(
-    {
-      threshold: 0.2,
-      vector: "i8",
-      seenCache: 64,
-      heartbeat: "off",
-      alignment: { anchors: 12, frame: 64, noise: 0.01, residual: 0.1, probe: 2_000_000, replaced: 6_000_000 },
-    },
+  "resonance-aligned": resonanceAligned.build(
+    defaultsOf(resonanceAligned.parameters, { threshold: 0.2, seenCache: 64, heartbeat: "off", alignment }),
     { ...context, encoder: small, audience: "sink" },
+  ),
+  "resonance, whole stack": resonance.build(
+    {
+      ...{ ...resonant, route: "flood", filter: { scope: "own" }, framing: "v-frame", phase },
+      alignment: { ...alignment, with: "neighbour", encoders: 2, frame: 104 },
+    },
+    { ...context, encoder: small },
   ),
   "resonance, heartbeat": resonance.build(
     { ...resonant, route: "flood", filter: { scope: "own" }, heartbeat: 3_000_000 },

@@ -111,6 +111,24 @@ describe("a mesh of real processes", () => {
     expect(real).toEqual(expected);
   });
 
+  it.each([
+    ["neighbour", "flood"],
+    ["gateway", "tree"],
+  ])("runs the whole stack, aligned with the %s, as its simulation does", async (partner, route) => {
+    const alignment = `{ anchors: 16, with: ${partner} }`;
+    const parts = `route: ${route}, vector: i8, framing: v-frame, alignment: ${alignment}, phase: { search: 2 s }`;
+    const text = SCENARIO.replace("duration: 4 s", "duration: 20 s")
+      .replace("every: 250 ms", "every: 2 s")
+      .replace("level-hdc,", "level-hdc, dimensions: 8,")
+      .replace("audience: all", "audience: sink")
+      .replace("heartbeat: 1 s", `heartbeat: 5 s, ${parts}`);
+    const stack = temporary.write(`${partner}.yaml`, text);
+    const expected = simulated([], stack);
+    expect(expected.facts["node-3"]).toMatchObject({ aligned: 1, "in-step": 1 });
+    expect(expected.heard.length).toBeGreaterThan(3);
+    expect(await happened("udp", stack, 20_000_000)).toEqual(expected);
+  });
+
   it("holds sessions, seals states and hands them on as its simulation does, to the byte", async () => {
     const real = await happened("udp", pipeline, 3_000_000);
     const expected = simulated([], pipeline);

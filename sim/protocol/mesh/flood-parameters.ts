@@ -14,7 +14,7 @@ import { TreeRoute } from "./tree-route.ts";
 export const floodParameters = describe({
   ttl: {
     type: "integer",
-    doc: "Hops that a flooded message may travel. Along a tree 64 hops are allowed instead.",
+    doc: "Hops that a message may travel by gossip. Along a tree 64 hops are allowed instead.",
     minimum: 1,
     maximum: 255,
     default: 3,
@@ -22,14 +22,14 @@ export const floodParameters = describe({
   },
   forward: {
     type: "variant",
-    doc: "How a flooded message is passed on; along a tree there is nothing to choose.",
+    doc: "How gossip passes a message on; along a tree there is nothing to choose.",
     catalogue: forwardCatalogue,
     default: "flood",
   },
   jitter: {
     type: "quantity",
     dimension: "time",
-    doc: "A node forwards after a random time between 0 and this.",
+    doc: "In gossip, a node forwards after a random time between 0 and this.",
     minimum: 0,
     default: "20 ms",
     source: "own choice: a few airtimes of the longest IEEE 802.15.4 frame (4.3 ms)",

@@ -6,7 +6,7 @@ export type Route = "flood" | "tree";
 
 export const ROUTE_PARAMETER = setting({
   type: "choice",
-  doc: "Hop by hop to the gateway, or to everyone by flooding. Left out: the tree where the gateway alone listens.",
+  doc: "Hop by hop to the gateway, or to everyone by gossip (flooding). Left out: the tree where the gateway alone listens.",
   options: ["tree", "flood"],
   optional: true,
 });

@@ -1,10 +1,9 @@
 /** The kinds of Resonance that a scenario can name. A new one needs a file and a line here. */
-import { resonanceAligned } from "./alignment/resonance-aligned.ts";
 import { asking } from "./asking/asking.ts";
 import { inference } from "./inference/inference.ts";
 import { latentStream } from "./latent/latent-stream.ts";
-import { por, resonancePor } from "./por/por.ts";
-import { resonance } from "./resonance.ts";
+import { por } from "./por/por.ts";
+import { resonance, resonanceAligned, resonancePor } from "./resonance.ts";
 
 export const resonanceProtocols = {
   resonance,

@@ -5,16 +5,16 @@
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
-import { EventError } from "../mesh/event-error.ts";
 import { type FloodSettings, relayFor } from "../mesh/flood-parameters.ts";
 import { FrameNode } from "../mesh/frame-node.ts";
 import { Hearing } from "../mesh/hearing.ts";
 import type { IdentityNumbers } from "../mesh/identity-numbers.ts";
-import { hopsOf, type MessageCodec, type Relay } from "../mesh/message.ts";
+import { hopsOf, type Relay } from "../mesh/message.ts";
 import { type PaceSettings, ReportPace } from "../mesh/report-pace.ts";
 import { firstNews, isNear, isNews } from "../mesh/semantic-filter.ts";
 import { TimeStamps } from "../mesh/time-stamps.ts";
-import { encodeEvent, forwardedCopy, lookAtEvent, type SemanticEvent } from "./semantic-event.ts";
+import type { EventFraming, FramedEvent } from "./event-framing.ts";
+import { encodeEvent } from "./semantic-event.ts";
 import type { StateCodec } from "./state-vectors.ts";
 import { VectorError } from "./vector/packing.ts";
 
@@ -26,6 +26,7 @@ export interface ResonanceNetwork extends FloodSettings {
   /** What may wait, and what may not. */
   readonly pace: PaceSettings;
   readonly vectors: StateCodec;
+  readonly framing: EventFraming;
   readonly identities: IdentityNumbers;
   /** θ. */
   readonly threshold: number;
@@ -40,6 +41,7 @@ export interface ResonanceNetwork extends FloodSettings {
 export type ResonanceState = {
   readonly last: Uint8Array | null;
   readonly sent: { readonly components: Uint8Array; readonly ordinal: number } | null;
+  readonly isHeld?: boolean;
   readonly lastStampMs: number;
   readonly saidMs?: number;
   readonly seen: readonly string[];
@@ -52,27 +54,20 @@ export type ResonanceState = {
 export const HEARTBEAT_TIMER = 2;
 const NONE: readonly Codeword[] = [];
 
-/** Events as the relays take them. */
-export const eventCodec: MessageCodec<SemanticEvent> = {
-  decode(frame) {
-    const answer = lookAtEvent(frame);
-    return answer instanceof EventError ? undefined : answer;
-  },
-  forwardedCopy,
-};
-
 export class ResonanceNode extends FrameNode {
   private readonly host: Host;
   private readonly network: ResonanceNetwork;
   /** The last state transmitted or, in a mesh, accepted: what others are compared with. */
   private last: Codeword | undefined;
   private readonly pace: ReportPace;
-  private readonly hearing: Hearing<SemanticEvent>;
-  private readonly relay: Relay<SemanticEvent>;
+  private readonly hearing: Hearing<FramedEvent>;
+  private readonly relay: Relay<FramedEvent>;
   /** The last state of this node's own that it transmitted: what a heartbeat repeats. */
   private sent: Codeword | undefined;
   /** The sample that it was. */
   private sentOrdinal: number;
+  /** Whether that state has not left yet, because the node is not aligned. */
+  private isHeld: boolean;
   private readonly stamps: TimeStamps;
   /** The states that semantic dedup compares with, oldest first; none where it is off. */
   private readonly accepted: Codeword[] | undefined;
@@ -85,10 +80,11 @@ export class ResonanceNode extends FrameNode {
     this.network = network;
     this.last = state?.last ? recall(state.last) : undefined;
     this.pace = new ReportPace(network.pace, host.name, state?.pace);
-    this.relay = relayFor(network.route, network, host, eventCodec, state?.relay);
-    this.hearing = new Hearing(host, eventCodec, network, this.relay.overhears, state?.seen);
+    this.relay = relayFor(network.route, network, host, network.framing, state?.relay);
+    this.hearing = new Hearing(host, network.framing, network, this.relay.overhears, state?.seen);
     this.sent = state?.sent ? recall(state.sent.components) : undefined;
     this.sentOrdinal = state?.sent?.ordinal ?? 0;
+    this.isHeld = state?.isHeld ?? false;
     this.stamps = new TimeStamps(host, state?.lastStampMs, state?.saidMs);
     this.accepted = network.dedupDepth === 0 ? undefined : (state?.accepted ?? []).map(recall);
   }
@@ -114,15 +110,20 @@ export class ResonanceNode extends FrameNode {
   override onFrame(frame: Uint8Array, from: Address): void {
     const event = this.hearing.hear(frame, from);
     if (event === undefined) return;
-    const understood = this.network.vectors.understand(event);
+    const { vectors } = this.network;
+    if (event.spaceHash32 !== undefined && event.spaceHash32 !== vectors.spaceHash32 && !vectors.acceptsAnySpace) {
+      this.host.note("unknown-space");
+      return;
+    }
+    const understood = vectors.understand(event);
     if (understood instanceof VectorError) {
       // Not remembered: an intact copy of the same event may still come.
       this.host.note("malformed");
       return;
     }
     this.hearing.remember(event);
-    if (!this.accepts(understood.state)) return;
-    if (this.relay.deliversHere)
+    if (understood !== undefined && !this.accepts(understood.state)) return;
+    if (understood !== undefined && this.relay.deliversHere)
       this.host.deliver(event.nodeId, event.timestampMs, understood.value, hopsOf(event, this.relay.firstTtl));
     if (this.host.isLeaf !== true) this.relay.pass(event, from);
   }
@@ -130,6 +131,11 @@ export class ResonanceNode extends FrameNode {
   override onTimer(timer: number): void {
     if (timer !== HEARTBEAT_TIMER) this.relay.onTimer(timer);
     else this.repeat();
+  }
+
+  /** Whether the event was heard before. */
+  knows({ nodeId, timestampMs }: FramedEvent): boolean {
+    return this.hearing.knows(nodeId, timestampMs);
   }
 
   /** Transmits its last state again, as a heartbeat does. */
@@ -142,6 +148,7 @@ export class ResonanceNode extends FrameNode {
     return {
       last: last === undefined ? null : plain(last),
       sent: this.sent === undefined ? null : { components: plain(this.sent), ordinal: this.sentOrdinal },
+      ...(this.isHeld && { isHeld: true }),
       lastStampMs: this.stamps.lastMs,
       saidMs: this.stamps.saidMs,
       seen: this.hearing.identities,
@@ -152,16 +159,21 @@ export class ResonanceNode extends FrameNode {
   }
 
   private transmit(state: Codeword, ordinal: number, timeUs: number): void {
-    const timestampMs = this.stamps.next(timeUs);
+    const { vectors, encoder, framing } = this.network;
+    // Only the newest state waits: the one that it replaces counts as dropped.
+    if (this.isHeld && ordinal !== this.sentOrdinal) this.host.note("overflow");
     this.sent = state;
     this.sentOrdinal = ordinal;
+    this.isHeld = vectors.mustWait === true;
+    if (this.isHeld) return;
+    const timestampMs = this.stamps.next(timeUs);
     const nodeId = this.host.name;
     this.host.published(ordinal, timestampMs);
-    const { vectors, encoder } = this.network;
     const ttl = this.relay.firstTtl;
     const { meta } = vectors;
     const content = { nodeId, timestampMs, vector: vectors.pack(state), dimensions: encoder.dimensions, ttl };
-    this.relay.originate(encodeEvent(meta === undefined ? content : { ...content, meta }), timestampMs);
+    const event = encodeEvent(meta === undefined ? content : { ...content, meta });
+    this.relay.originate(framing.wrap(event, vectors.spaceHash32), timestampMs);
     this.setHeartbeat();
   }
 

@@ -1,4 +1,9 @@
-/** The Resonance protocol as a scenario names it: its settings, and the nodes that they make. */
+/**
+ * The Resonance stack as a scenario names it. The semantic filter and a route are always there; V-Frames, alignment and phase
+ * locking are optional parts. `resonance-por` and `resonance-aligned` are the same protocol with other defaults.
+ */
+import type { Encoder } from "../../base/encoder.ts";
+import { xxh3Hex } from "../../base/hashes.ts";
 import { describe, type Values } from "../../base/parameters.ts";
 import type { Protocol } from "../../host.ts";
 import { EVENT_BYTES_MAX } from "../mesh/event-error.ts";
@@ -15,16 +20,35 @@ import { defineProtocol, type ProtocolContext, ProtocolSettingError } from "../m
 import { paceOf } from "../mesh/report-pace.ts";
 import { ROUTE_PARAMETER, routeFor, routeNote, routeWarnings } from "../mesh/route.ts";
 import { requireEncoder, THRESHOLD_PARAMETER, thresholdNotes } from "../mesh/threshold.ts";
-import { eventCodec, type ResonanceNetwork, ResonanceNode, type ResonanceState } from "./resonance-node.ts";
+import { SPACE_KEY, spaceWord } from "./alignment/dialect-vectors.ts";
+import { ALIGNMENT_FACTS, alignedNodes, alignmentNotes, alignmentParameters } from "./alignment/settings.ts";
+import { framings } from "./event-framing.ts";
+import { locked } from "./por/locked-node.ts";
+import { PHASE_FACTS, phaseNetworkOf, phaseNotes, phaseParameters } from "./por/settings.ts";
+import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "./resonance-node.ts";
 import { encodeEvent } from "./semantic-event.ts";
 import { StateVectors } from "./state-vectors.ts";
 import { packings } from "./vector/catalogue.ts";
+import { UINT32_MAX } from "./vframe/layout.ts";
+import { spaceHash32 } from "./vframe/space-hash.ts";
+
+const alignment = {
+  type: "group",
+  doc: "Sensors have encoders of their own, whose spaces are aligned by orthogonal Procrustes.",
+  members: alignmentParameters,
+} as const;
+
+const phase = {
+  type: "group",
+  doc: "Proof-of-Resonance (PoR) phase locking, which shortens strobes where `radio.listening.phase` is `steered`.",
+  members: phaseParameters,
+} as const;
 
 const parameters = describe({
   threshold: THRESHOLD_PARAMETER,
   vector: {
     type: "choice",
-    doc: "How an event's vector is packed: a network-wide fact.",
+    doc: "How an event's vector is packed, the same in the whole network. `trit5`, `ternary2` and `sparse` carry ternary vectors.",
     options: ["trit5", "ternary2", "sparse", "binary", "i8", "f16", "float32"],
     default: "trit5",
     source: "own choice: the densest packing of fixed length; 384 trits fit one IEEE 802.15.4 frame",
@@ -52,6 +76,27 @@ const parameters = describe({
     source: "SEP Level 1: optional",
   },
   ...floodParameters,
+  framing: {
+    type: "choice",
+    doc: "An event is sent as a bare protobuf message, or inside a V-Frame, which adds a CRC and the hash of its embedding space in 43 bytes.",
+    options: ["protobuf", "v-frame"],
+    default: "protobuf",
+    source: "nick-yudin/resonance-protocol, SEP Level 1; ryssroad/resonant.layer-chan.tun",
+  },
+  alignment: {
+    type: "one-of",
+    doc: alignment.doc,
+    options: [{ type: "choice", doc: "All nodes have the same encoder.", options: ["off"] }, alignment],
+    default: "off",
+    source: "SEP Level 1: optional",
+  },
+  phase: {
+    type: "one-of",
+    doc: phase.doc,
+    options: [{ type: "choice", doc: "No beacons.", options: ["off"] }, phase],
+    default: "off",
+    source: "own choice: it is no part of SEP Level 1",
+  },
 });
 
 type Settings = Values<typeof parameters>;
@@ -59,17 +104,36 @@ type Settings = Values<typeof parameters>;
 /** Room that identity, time and counts of an event need beside its vector: a name of 900 bytes at most, and margin. */
 const ENVELOPE_BYTES = 1024;
 
+/** The packings that can carry a rotated vector, whose components are no trits. */
+const REAL_PACKINGS: readonly string[] = ["i8", "f16", "float32"];
+
+function isAlignedAtGateway({ alignment }: Settings): boolean {
+  return alignment !== "off" && alignment.with === "gateway";
+}
+
+function packingOf(settings: Settings): Settings["vector"] {
+  return isAlignedAtGateway(settings) && !REAL_PACKINGS.includes(settings.vector) ? "i8" : settings.vector;
+}
+
+/** Differs between networks whose vectors mean different things. One codeword stands for the whole codebook. */
+function spaceOf(encoder: Encoder, packing: string): number {
+  const codeword = xxh3Hex([Uint8Array.from(encoder.encode(0, 0).components)]);
+  const dataSig = `${packing}/${encoder.range ?? ""}/${codeword}`;
+  return spaceHash32({ spaceId: "common", arch: `${encoder.dimensions}`, dataSig });
+}
+
 /**
  * What the nodes of these settings have in common.
  * @throws ProtocolSettingError
  */
 export function networkOf(settings: Settings, context: ProtocolContext): ResonanceNetwork {
   const encoder = requireEncoder("Resonance", context);
-  const packing = packings[settings.vector];
+  const vector = packingOf(settings);
+  const packing = packings[vector];
   const bytes = packing.byteLength(encoder.dimensions, encoder.dimensions);
   if (bytes > EVENT_BYTES_MAX - ENVELOPE_BYTES)
     throw new ProtocolSettingError(
-      `${encoder.dimensions} dimensions in \`${settings.vector}\` take ${bytes} bytes; an event has at most ${EVENT_BYTES_MAX}.`,
+      `${encoder.dimensions} dimensions in \`${vector}\` take ${bytes} bytes; an event has at most ${EVENT_BYTES_MAX}.`,
       ["vector"],
       "Use a denser packing, such as trit5, or fewer dimensions.",
     );
@@ -84,7 +148,8 @@ export function networkOf(settings: Settings, context: ProtocolContext): Resonan
     // Two comparisons are nothing beside encoding, and their work is not booked.
     pace: paceOf(context, "changes"),
     encoder,
-    vectors: new StateVectors(encoder, packing),
+    vectors: new StateVectors(encoder, packing, settings.framing === "v-frame" ? spaceOf(encoder, vector) : 0),
+    framing: framings[settings.framing],
     identities: new IdentityNumbers(),
     threshold: settings.threshold,
     route,
@@ -94,33 +159,56 @@ export function networkOf(settings: Settings, context: ProtocolContext): Resonan
 }
 
 /** An event as a node with a name of eight letters sends it. */
-function usualEvent({ vector: packing, ttl }: Settings, dimensions: number, epochMs: number): Uint8Array {
-  const vector = new Uint8Array(packings[packing].byteLength(dimensions, dimensions));
-  return encodeEvent({ nodeId: "node-100", timestampMs: epochMs, vector, dimensions, ttl });
+function usualEvent(settings: Settings, dimensions: number, epochMs: number): Uint8Array {
+  const vector = new Uint8Array(packings[packingOf(settings)].byteLength(dimensions, dimensions));
+  const meta = isAlignedAtGateway(settings) ? [[SPACE_KEY, spaceWord(UINT32_MAX)] as const] : [];
+  const event = encodeEvent({ nodeId: "node-100", timestampMs: epochMs, vector, dimensions, ttl: settings.ttl, meta });
+  return framings[settings.framing].wrap(event, 0);
 }
 
 function build(settings: Settings, context: ProtocolContext): Protocol {
   const network = networkOf(settings, context);
-  return {
+  const { alignment, phase } = settings;
+  const common = {
     sampleWork: network.encoder.work,
     messageBytes: usualEvent(settings, network.encoder.dimensions, context.epochMs).length,
-    ...identityReader(eventCodec, network.route, network),
-    create: (host) => new ResonanceNode(host, network),
-    restore: (host, state) => new ResonanceNode(host, network, state as ResonanceState),
   };
+  const protocol: Protocol =
+    alignment === "off"
+      ? {
+          ...common,
+          ...identityReader(network.framing, network.route, network),
+          create: (host) => new ResonanceNode(host, network),
+          restore: (host, state) => new ResonanceNode(host, network, state as ResonanceState),
+        }
+      : { ...common, ...alignedNodes(alignment, network, packings[packingOf(settings)], context) };
+  return phase === "off" ? protocol : locked(protocol, phaseNetworkOf(phase));
 }
 
 function notes(settings: Settings, context: ProtocolContext): string[] {
   const encoder = requireEncoder("Resonance", context);
-  const bytes = packings[settings.vector].byteLength(encoder.dimensions, encoder.dimensions);
-  const most = settings.vector === "sparse" ? "at most " : "";
-  const said = [
-    `A state travels as a vector of ${most}${bytes} bytes (${settings.vector}).`,
+  const { dimensions } = encoder;
+  const { alignment, phase, framing, semanticDedup } = settings;
+  const vector = packingOf(settings);
+  const most = vector === "sparse" ? "at most " : "";
+  const eventBytes = usualEvent(settings, dimensions, context.epochMs).length;
+  const frames = context.datagramFrames?.(eventBytes) ?? 1;
+  return [
+    `A state travels as a vector of ${most}${packings[vector].byteLength(dimensions, dimensions)} bytes (${vector}).`,
     ...thresholdNotes(settings.threshold, encoder, context),
     routeNote("States", settings, context),
+    ...(semanticDedup > 0 ? ["Semantic dedup lets one node's alarm silence another's."] : []),
+    ...(framing === "v-frame"
+      ? [`An event in its V-Frame takes about ${eventBytes} bytes${frames > 1 ? `, in ${frames} fragments` : ""}.`]
+      : []),
+    ...(alignment === "off" ? [] : alignmentNotes(alignment, dimensions, context)),
+    ...(phase === "off" ? [] : phaseNotes(phase)),
   ];
-  if (settings.semanticDedup > 0) said.push("Semantic dedup lets one node's alarm silence another's.");
-  return said;
+}
+
+function warnings(settings: Settings, context: ProtocolContext): string[] {
+  const replaced = `with \`alignment.with: gateway\`, vectors are sent rotated, which ${settings.vector} cannot carry, so i8 is used. Write \`vector: i8\`, f16 or float32.`;
+  return [...routeWarnings(settings, context), ...(packingOf(settings) === settings.vector ? [] : [replaced])];
 }
 
 /** What a node that filters by meaning notes. */
@@ -129,14 +217,62 @@ export const FILTER_FACTS = {
   suppressed: "semantic dedup dropped a message of another node",
 } as const satisfies Facts;
 
-export const resonance = defineProtocol({
-  summary: "Transmits a state only when its meaning has changed, and gossips it through the mesh.",
-  source: "nick-yudin/resonance-protocol, SEP Level 1",
-  parameters,
+const stack = {
   build,
   notes,
-  warnings: routeWarnings,
+  warnings,
   signsOfLife: heartbeatSigns,
   carriesTexts: true,
-  facts: { ...FORWARDING_FACTS, ...FILTER_FACTS },
+  facts: {
+    ...FORWARDING_FACTS,
+    ...FILTER_FACTS,
+    ...ALIGNMENT_FACTS,
+    ...PHASE_FACTS,
+    "unknown-space": "a V-Frame was rejected, because it names an embedding space that the receiver does not know",
+  },
+} as const;
+
+export const resonance = defineProtocol({
+  ...stack,
+  summary:
+    "Sends a state only when its meaning has changed, by gossip or along a tree; optionally in V-Frames, with Procrustes alignment and phase locking.",
+  source: "nick-yudin/resonance-protocol, SEP Level 1",
+  parameters,
+});
+
+/** Presets state no message length, by which radios with short frames would refuse scenarios that have always run. */
+const preset = {
+  ...stack,
+  build(settings: Settings, context: ProtocolContext): Protocol {
+    const { messageBytes: _, ...protocol } = build(settings, context);
+    return protocol;
+  },
+};
+
+const porParameters = describe({ ...parameters, phase });
+
+export const resonancePor = defineProtocol<typeof porParameters>({
+  ...preset,
+  summary: "A preset of resonance with phase locking.",
+  source: "nick-yudin/resonance-protocol, SEP Level 1; SemeAIPletinnya/proof-of-resonance-online",
+  parameters: porParameters,
+});
+
+const alignedParameters = describe({
+  ...parameters,
+  vector: { ...parameters.vector, default: "i8", source: "own choice: the densest packing of a rotated vector" },
+  alignment: {
+    ...alignment,
+    members: {
+      ...alignmentParameters,
+      with: { ...alignmentParameters.with, default: "gateway", source: "what this preset is for" },
+    },
+  },
+});
+
+export const resonanceAligned = defineProtocol<typeof alignedParameters>({
+  ...preset,
+  summary: "A preset of resonance in which the gateway aligns each sensor's space with its own.",
+  source: "nick-yudin/resonance-protocol, SEP Level 1; P. Schönemann, Psychometrika 31(1), 1966",
+  parameters: alignedParameters,
 });

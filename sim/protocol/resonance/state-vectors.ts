@@ -14,10 +14,15 @@ export interface Understood {
 export interface StateCodec {
   /** Said with each event, where a network's nodes have to tell more than the vector. */
   readonly meta?: SemanticEvent["meta"];
+  /** The embedding space of what {@link pack} gives. V-Frames of another one are rejected, unless `acceptsAnySpace`. */
+  readonly spaceHash32: number;
+  readonly acceptsAnySpace?: true;
+  /** Whether nothing can be packed yet. */
+  readonly mustWait?: boolean;
   /** @throws VectorError where the packing cannot carry the state */
   pack(state: Codeword): Uint8Array;
-  /** What an event's vector means, or why it is no vector of this network. */
-  understand(event: SemanticEvent): Understood | VectorError;
+  /** What an event's vector means, or why it is no vector of this network; `undefined`: it is passed on unread. */
+  understand(event: SemanticEvent): Understood | VectorError | undefined;
 }
 
 /** Who recognised a vector, and what it means to them: kept with it, which nobody changes. */
@@ -33,11 +38,13 @@ const COMPONENT_MAX = 127;
  * a codebook's codewords are packed once, and an event is recognised once, however many nodes hear it.
  */
 export class StateVectors implements StateCodec {
+  readonly spaceHash32: number;
   readonly #encoder: Encoder;
   readonly #packing: Packing;
   readonly #packed = new WeakMap<Codeword, Uint8Array>();
 
-  constructor(encoder: Encoder, packing: Packing) {
+  constructor(encoder: Encoder, packing: Packing, spaceHash32: number) {
+    this.spaceHash32 = spaceHash32;
     this.#encoder = encoder;
     this.#packing = packing;
   }

@@ -1,4 +1,5 @@
 /** The true error of each node's alignment, which the simulator knows and the node does not. */
+import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { quantilesOf } from "./column.ts";
@@ -15,18 +16,17 @@ export class AlignmentRecord implements Observer {
   /** Cosine error of each node's rotation; NaN where it has none. */
   private readonly errors: Float64Array;
   private readonly isAligned: Uint8Array;
-  private readonly isDead: Uint8Array;
+  private readonly isUp: Uint8Array;
   private readonly gateways: ReadonlySet<number>;
   private aligned = 0;
-  private alive: number;
+  private alive = 0;
 
   /** @param gateways they define the common space, and are not counted */
   constructor(nodes: number, gateways: ReadonlySet<number>) {
     this.errors = new Float64Array(nodes).fill(Number.NaN);
     this.isAligned = new Uint8Array(nodes);
-    this.isDead = new Uint8Array(nodes);
+    this.isUp = new Uint8Array(nodes);
     this.gateways = gateways;
-    this.alive = nodes - gateways.size;
   }
 
   noted(node: number, fact: Fact, atUs: number, error?: number, limit?: number): void {
@@ -40,16 +40,21 @@ export class AlignmentRecord implements Observer {
   }
 
   died(node: number): void {
-    if (this.gateways.has(node) || this.isDead[node] === 1) return;
-    this.isDead[node] = 1;
+    if (this.isUp[node] === 0) return;
+    this.isUp[node] = 0;
     this.alive--;
     this.set(node, Number.NaN, false);
   }
 
   booted(node: number): void {
-    if (this.isDead[node] === 0) return;
-    this.isDead[node] = 0;
+    if (this.gateways.has(node) || this.isUp[node] === 1) return;
+    this.isUp[node] = 1;
     this.alive++;
+  }
+
+  /** {@link alignedUs} in seconds, or `null`. */
+  get alignedS(): number | null {
+    return Number.isNaN(this.alignedUs) ? null : this.alignedUs / US_PER_S;
   }
 
   /** Share of the living nodes that are aligned now; `null` where nothing is aligned or none lives. */

@@ -78,6 +78,12 @@ export class CoherenceRecord implements Observer {
     this.alive++;
   }
 
+  /** Share of the running nodes that are locked now; `null` where none keeps a rhythm. */
+  get lockedShare(): number | null {
+    const running = this.periodUs.filter((period) => period > 0).length;
+    return running === 0 ? null : this.inStep / running;
+  }
+
   /** Looks at all phases at the present instant, one of many that are evenly spread over the run. */
   look(nowUs: number): void {
     this.lookAt(nowUs, true);

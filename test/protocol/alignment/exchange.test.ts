@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { AlignedState } from "../../../sim/protocol/resonance/alignment/aligned-node.ts";
 import { anchorPlan, planBytes } from "../../../sim/protocol/resonance/alignment/anchor-plan.ts";
+import type { GatewayAlignedState } from "../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
 import { decodeEnvelope } from "../../../sim/protocol/resonance/alignment/session-envelope.ts";
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { TYPE } from "../../../sim/protocol/resonance/vframe/layout.ts";
@@ -106,7 +106,7 @@ describe("an exchange of anchors", () => {
       }
     }
     other.restart(GATEWAY, false, (state) => {
-      const { gateway, ...rest } = state as AlignedState;
+      const { gateway, ...rest } = state as GatewayAlignedState;
       const sessions = gateway!.sessions.map(([name, one]) => [name, { ...one, collecting: null }] as const);
       return { ...rest, gateway: { ...gateway!, sessions } };
     });

@@ -3,8 +3,9 @@ import { levelHdc } from "../../../models/encoder/level-hdc.ts";
 import { keyOf } from "../../../sim/base/chance.ts";
 import type { Values } from "../../../sim/base/parameters.ts";
 import type { PlainData, Protocol, ProtocolNode, SendOutcome } from "../../../sim/host.ts";
-import type { AlignedState } from "../../../sim/protocol/resonance/alignment/aligned-node.ts";
-import { resonanceAligned } from "../../../sim/protocol/resonance/alignment/resonance-aligned.ts";
+import type { GatewayAlignedState } from "../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
+import { resonanceAligned } from "../../../sim/protocol/resonance/resonance.ts";
+import { defaultsOf } from "../../support/defaults.ts";
 import { EPOCH_US, FakeHost } from "../../support/fake-host.ts";
 import { blockOf } from "../support.ts";
 
@@ -20,13 +21,13 @@ export const encoder = levelHdc.build(
 );
 
 /** 20 anchors of 16 dimensions, each in two frames. */
-export const settings: AlignedSettings = {
+export const settings: AlignedSettings = defaultsOf(resonanceAligned.parameters, {
   threshold: 0.05,
   vector: "f16",
   seenCache: 64,
   heartbeat: "off",
   alignment: { anchors: 20, frame: 64, noise: 0.01, residual: 0.1, probe: 3_600_000_000, replaced: "never" },
-};
+});
 
 export const context = { encoder, epochMs: EPOCH_US / 1000, audience: "sink" } as const;
 
@@ -70,8 +71,8 @@ export class Exchange {
     return this.hosts[GATEWAY];
   }
 
-  stateOf(node: number): AlignedState {
-    return this.nodes[node].snapshot() as AlignedState;
+  stateOf(node: number): GatewayAlignedState {
+    return this.nodes[node].snapshot() as GatewayAlignedState;
   }
 
   /** What the gateway holds of the sensor. */

@@ -1,7 +1,7 @@
 /** What strangers and forgetful sensors may do to a gateway, and what they may not. */
 import { describe, expect, it } from "vitest";
 import type { PlainData } from "../../../sim/host.ts";
-import type { AlignedState } from "../../../sim/protocol/resonance/alignment/aligned-node.ts";
+import type { GatewayAlignedState } from "../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
 import {
   decodeEnvelope,
   encodeEnvelope,
@@ -50,7 +50,7 @@ describe("a gateway", () => {
     exchange.settle(30_000_000);
     expect(toldOf(exchange)).toEqual([20]);
     // And there is still room for one that comes only now.
-    exchange.restart(SENSOR, true, (state) => ({ ...(state as AlignedState), sensor: null }));
+    exchange.restart(SENSOR, true, (state) => ({ ...(state as GatewayAlignedState), sensor: null }));
     exchange.settle(60_000_000);
     expect(exchange.isAligned).toBe(true);
   });
@@ -111,7 +111,7 @@ describe("a gateway", () => {
     }
     const { name } = exchange.stateOf(GATEWAY).gateway!.turn!;
     exchange.restart(GATEWAY, false, (state) => {
-      const { gateway, ...rest } = state as AlignedState;
+      const { gateway, ...rest } = state as GatewayAlignedState;
       const sessions = gateway!.sessions.filter(([one]) => one !== name);
       return { ...rest, gateway: { ...gateway!, sessions } } as PlainData;
     });
@@ -126,7 +126,7 @@ describe("a sensor that has forgotten how many probes it sent", () => {
     const exchange = new Exchange({ probe: HOUR_US, replaced: HOUR_US * 6.5 });
     exchange.settle(HOUR_US * 5.2, 60_000_000);
     expect(exchange.session!.probing!.probe).toBeGreaterThan(3);
-    exchange.restart(SENSOR, true, (state) => ({ ...(state as AlignedState), sensor: null }));
+    exchange.restart(SENSOR, true, (state) => ({ ...(state as GatewayAlignedState), sensor: null }));
     exchange.settle(HOUR_US, 60_000_000);
     expect(exchange.isAligned).toBe(true);
     exchange.settle(HOUR_US * 1.5, 60_000_000);

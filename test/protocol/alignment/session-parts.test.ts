@@ -9,7 +9,6 @@ import {
   chunkSpan,
   planBytes,
 } from "../../../sim/protocol/resonance/alignment/anchor-plan.ts";
-import { resonanceAligned } from "../../../sim/protocol/resonance/alignment/resonance-aligned.ts";
 import {
   decodeEnvelope,
   encodeEnvelope,
@@ -17,6 +16,7 @@ import {
 } from "../../../sim/protocol/resonance/alignment/session-envelope.ts";
 import { readRequest, requestDocument } from "../../../sim/protocol/resonance/alignment/session-frames.ts";
 import { SessionRoutes } from "../../../sim/protocol/resonance/alignment/session-routes.ts";
+import { resonanceAligned } from "../../../sim/protocol/resonance/resonance.ts";
 import { FakeHost } from "../../support/fake-host.ts";
 import { type AlignedSettings, context, settings } from "./exchange.ts";
 
@@ -71,7 +71,7 @@ describe("a plan of anchors", () => {
         expect([...held, ...missing].sort((a, b) => a - b)).toEqual(Array.from({ length: plan.chunks }, (_, i) => i));
         for (const chunk of missing) collection.take(chunk, part(chunk));
         expect(collection.isComplete).toBe(true);
-        expect(collection.halves).toEqual(halves);
+        expect(collection.bytes).toEqual(halves);
       }),
     );
   });
@@ -215,7 +215,7 @@ describe("settings that cannot be satisfied", () => {
     expect(faultOf({ anchors: 15 })).toBe("alignment.anchors");
     expect(faultOf({ noise: 0.05 })).toBe("alignment.residual");
     expect(faultOf({}, { audience: "all" })).toMatch(/others listen too/);
-    expect(faultOf({}, { gateways: 0 })).toMatch(/no gateway/);
+    expect(faultOf({}, { gateways: 0 })).toBe("route");
     expect(faultOf({}, { encoder: undefined })).toMatch(/no encoder/);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { AlignedState } from "../../../sim/protocol/resonance/alignment/aligned-node.ts";
+import type { GatewayAlignedState } from "../../../sim/protocol/resonance/alignment/gateway-aligned-node.ts";
 import { isEnvelope } from "../../../sim/protocol/resonance/alignment/session-envelope.ts";
 import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { Exchange, GATEWAY, RELAY, SENSOR, toldOf, trueHalves } from "./exchange.ts";
@@ -48,10 +48,10 @@ describe("a gateway", () => {
       exchange.pay();
     }
     exchange.restart(GATEWAY, false, (state) => {
-      const { gateway, ...rest } = state as AlignedState;
+      const { gateway, ...rest } = state as GatewayAlignedState;
       const turn = { ...gateway!.turn!, isSolving: true };
       const sessions = gateway!.sessions.map(([name, one]) => {
-        const anchors = { halves: spoilt(trueHalves()), held: new Uint8Array(40).fill(1) };
+        const anchors = { bytes: spoilt(trueHalves()), held: new Uint8Array(40).fill(1) };
         return [name, { ...one, collecting: { session: turn.session, anchors } }] as const;
       });
       return { ...rest, gateway: { ...gateway!, turn, sessions } };
@@ -82,7 +82,7 @@ describe("a gateway that has forgotten everything", () => {
     exchange.sample(20);
     exchange.settle(30_000_000);
     expect(toldOf(exchange)).toEqual([20]);
-    exchange.restart(GATEWAY, true, (state) => ({ ...(state as AlignedState), gateway: null, ways: [] }));
+    exchange.restart(GATEWAY, true, (state) => ({ ...(state as GatewayAlignedState), gateway: null, ways: [] }));
     exchange.sample(60);
     exchange.settle(30_000_000);
     expect(exchange.gateway.count("not-aligned")).toBe(1);
@@ -97,7 +97,7 @@ describe("a sensor that has forgotten everything", () => {
   it("is not understood in its new session before its anchors have come again", () => {
     const exchange = new Exchange();
     exchange.settle(60_000_000);
-    exchange.restart(SENSOR, true, (state) => ({ ...(state as AlignedState), sensor: null }));
+    exchange.restart(SENSOR, true, (state) => ({ ...(state as GatewayAlignedState), sensor: null }));
     const before = exchange.session!.aligned!.session;
     while (exchange.hosts[SENSOR].count("aligned") < 2) {
       const session = exchange.session!;

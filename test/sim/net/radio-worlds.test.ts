@@ -28,7 +28,15 @@ const phase = {
   guard: 5000,
   period: 125_000,
 } as const;
-const resonant = { threshold: 0.2, semanticDedup: 0, filter: { scope: "own" }, ...flood } as const;
+const resonant = {
+  threshold: 0.2,
+  semanticDedup: 0,
+  framing: "protobuf",
+  alignment: "off",
+  phase: "off",
+  filter: { scope: "own" },
+  ...flood,
+} as const;
 const toSink = { ...context, audience: "sink" as const };
 
 const PROTOCOLS: { readonly [name: string]: Protocol } = {

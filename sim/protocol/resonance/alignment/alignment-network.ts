@@ -1,10 +1,45 @@
 /** State shared by all nodes of a network that aligns its spaces. */
+import { unless } from "../../../base/errors.ts";
+import { stored } from "../../../base/stored.ts";
 import type { Host } from "../../../host.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
-import type { AnchorPlan } from "./anchor-plan.ts";
-import { pointsFrom } from "./anchor-plan.ts";
+import type { Packing } from "../vector/packing.ts";
+import { fromHalves, toHalves } from "../vframe/half-array.ts";
+import { spaceHash32 } from "../vframe/space-hash.ts";
+import { AlignmentError } from "./alignment-error.ts";
+import { AnchorCollection, type AnchorPlan, pointsFrom } from "./anchor-plan.ts";
 import type { Dialect, Dialects } from "./dialect.ts";
 import type { PointSet } from "./point-set.ts";
+import { type Alignment, HALF_PRECISION, residualOf } from "./procrustes.ts";
+import { solveOnce } from "./solve-once.ts";
+
+/** Fires when the node's encoder is replaced, for the record of its true error. */
+export const REPLACED_TIMER = 15;
+/** The token of work that costs time and energy, and that nothing waits for. */
+export const UNAWAITED_WORK = 0;
+
+/**
+ * Anchors travel between neighbours as signed bytes, so many steps to a standard deviation. Own choice: they reach ±4σ, and their
+ * rounding error of 0.009σ is no more than the default noise. It takes half the airtime of float16.
+ */
+const ANCHOR_STEPS = 32;
+
+function toSteps(values: ArrayLike<number>): Uint8Array {
+  return Uint8Array.from(values, (value) => Math.max(-127, Math.min(127, Math.round(value * ANCHOR_STEPS))));
+}
+
+function fromSteps(bytes: Uint8Array): Float64Array {
+  return Float64Array.from(
+    new Int8Array(bytes.buffer, bytes.byteOffset, bytes.length),
+    (steps) => steps / ANCHOR_STEPS,
+  );
+}
+
+/** A rotation into the gateways' space, with its true error for each encoder that it was applied to. */
+export interface Solution {
+  readonly alignment: Alignment;
+  readonly errors: Map<Dialect, number>;
+}
 
 export interface AlignmentSettings {
   readonly plan: AnchorPlan;
@@ -17,22 +52,40 @@ export interface AlignmentSettings {
   readonly probeEveryUs: number | undefined;
   /** When the sensors' encoders are replaced, µs since the Unix epoch; undefined: never. */
   readonly replacedAtUs: number | undefined;
+  /** The true cosine error below which a node counts as aligned in the metrics. */
+  readonly errorMax: number;
+  /** Of the vectors in events. */
+  readonly packing: Packing;
+  /** Whether a sensor has a use for the states of others, and so pays for rotating them. */
+  readonly reads: (node: string) => boolean;
 }
 
 export class AlignmentNetwork {
   readonly settings: AlignmentSettings;
+  /** Names the set of anchors that neighbours exchange, and how it is cut into chunks. */
+  readonly anchorSpace: number;
   #gatewayAnchors: PointSet | undefined;
+  #commonAnchors: AnchorCollection | undefined;
+  /** By the anchors solved against, then by encoder. In simulated time each node pays for its own. */
+  readonly #solutions = new WeakMap<object, Map<Dialect, Solution | undefined>>();
 
   constructor(settings: AlignmentSettings) {
+    const { count, dimensions, chunkComponents } = settings.plan;
+    const dataSig = `${count}/${chunkComponents}/${settings.dialects.drawn(0)[0]}`;
     this.settings = settings;
+    this.anchorSpace = spaceHash32({ spaceId: "anchors", arch: `${dimensions}`, dataSig });
   }
 
   /** The encoder of a node at this instant of its clock. */
   dialectOf(host: Pick<Host, "name" | "isGateway" | "clockUs">): Dialect {
-    const { dialects, replacedAtUs } = this.settings;
-    if (host.isGateway) return dialects.ofGateways();
-    const isReplaced = replacedAtUs !== undefined && host.clockUs() >= replacedAtUs;
-    return dialects.ofSensor(host.name, isReplaced ? 1 : 0);
+    const { dialects } = this.settings;
+    return host.isGateway ? dialects.ofGateways() : dialects.ofSensor(host.name, this.generationOf(host));
+  }
+
+  /** How often a sensor's encoder has been replaced by this instant of its clock. */
+  generationOf(host: Pick<Host, "clockUs">): number {
+    const { replacedAtUs } = this.settings;
+    return replacedAtUs !== undefined && host.clockUs() >= replacedAtUs ? 1 : 0;
   }
 
   /** The anchors in the gateways' space. */
@@ -41,6 +94,71 @@ export class AlignmentNetwork {
     const dialect = dialects.ofGateways();
     this.#gatewayAnchors ??= pointsFrom(plan.count, plan.dimensions, (row) => dialect.anchor(row));
     return this.#gatewayAnchors;
+  }
+
+  /** The same as they travel to the nodes. */
+  get commonAnchors(): AnchorCollection {
+    const { plan } = this.settings;
+    this.#commonAnchors ??= new AnchorCollection(plan, {
+      bytes: toSteps(this.gatewayAnchors.values),
+      held: new Uint8Array(plan.chunks).fill(1),
+    });
+    return this.#commonAnchors;
+  }
+
+  /** One object for all complete copies of the common anchors: it saves the simulator memory, and solving again. */
+  deduplicated(anchors: AnchorCollection): AnchorCollection {
+    if (!anchors.isComplete) return anchors;
+    const { bytes } = this.commonAnchors;
+    return anchors.bytes.every((byte, i) => byte === bytes[i]) ? this.commonAnchors : anchors;
+  }
+
+  /** What a sensor finds from the anchors that it received; `undefined` where the spaces do not fit. */
+  solveAtNode(node: string, generation: number, received: AnchorCollection): Solution | undefined {
+    return this.#solve(received, this.settings.dialects.ofSensor(node, generation), (own) => [
+      own,
+      { ...own, values: fromSteps(received.bytes) },
+    ]);
+  }
+
+  /** What a gateway finds from a sensor's anchors. The sensor does not know it: it is for {@link noteError}. */
+  solveAtGateway(node: string, generation: number): Solution | undefined {
+    return this.#solve(this, this.settings.dialects.ofSensor(node, generation), (own) => [
+      { ...own, values: fromHalves(toHalves(own.values)) },
+      this.gatewayAnchors,
+    ]);
+  }
+
+  /** The residual of the first anchor as the node's present encoder sees it. */
+  probeResidual(host: Host, { alignment }: Solution, received: AnchorCollection): number {
+    const { dimensions } = alignment;
+    const point = (values: ArrayLike<number>): PointSet => ({ count: 1, dimensions, values });
+    const common = fromSteps(received.bytes.subarray(0, dimensions));
+    return residualOf(alignment, point(this.dialectOf(host).anchor(0)), point(common));
+  }
+
+  /** Records the true error of a sensor's rotation, and sets the timer for when it changes. The protocol never acts on it. */
+  noteError(host: Host, solution: Solution | undefined): void {
+    if (solution === undefined) return;
+    const { dialects, errorMax, replacedAtUs } = this.settings;
+    const { alignment, errors } = solution;
+    const dialect = this.dialectOf(host);
+    const error =
+      errors.get(dialect) ?? stored(errors, dialect, dialect.errorOf(alignment.rotation, dialects.ofGateways()));
+    host.note("alignment-error", error, errorMax);
+    if (replacedAtUs !== undefined && host.clockUs() < replacedAtUs)
+      host.setTimer(REPLACED_TIMER, replacedAtUs - host.clockUs());
+  }
+
+  #solve(against: object, dialect: Dialect, pair: (own: PointSet) => [PointSet, PointSet]): Solution | undefined {
+    const { plan, residualMax } = this.settings;
+    const known = this.#solutions.get(against) ?? new Map<Dialect, Solution | undefined>();
+    this.#solutions.set(against, known);
+    if (known.has(dialect)) return known.get(dialect);
+    const [from, to] = pair(pointsFrom(plan.count, plan.dimensions, (row) => dialect.anchor(row)));
+    const alignment = unless([AlignmentError], () => solveOnce(from, to, { precision: HALF_PRECISION }));
+    const fits = alignment !== undefined && alignment.residual <= residualMax;
+    return stored(known, dialect, fits ? { alignment, errors: new Map() } : undefined);
   }
 
   /** What a node says of itself in a handshake. */

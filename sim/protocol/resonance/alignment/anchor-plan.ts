@@ -15,6 +15,8 @@ export interface AnchorPlan {
   /** Components in a frame, those of whole anchors where one fits; the last frame has what is left. */
   readonly chunkComponents: number;
   readonly chunks: number;
+  /** 2 for float16, 1 for signed bytes. */
+  readonly componentBytes: number;
 }
 
 /**
@@ -22,15 +24,35 @@ export interface AnchorPlan {
  * @throws AlignmentError `bad-plan`
  */
 export function anchorPlan(count: number, dimensions: number, frameBytes: number): AnchorPlan {
-  const most = Math.floor((frameBytes - ANCHOR_FRAME_BYTES) / HALF_BYTES);
+  return planned(count, dimensions, frameBytes, HALF_BYTES, (most) =>
+    most < dimensions ? partOf(dimensions, most) : most - (most % dimensions),
+  );
+}
+
+/**
+ * The plan of a set that is stored as signed bytes. Its frames are full, since no anchor has to be encoded to send them.
+ * @throws AlignmentError `bad-plan`
+ */
+export function storedAnchorPlan(count: number, dimensions: number, frameBytes: number): AnchorPlan {
+  return planned(count, dimensions, frameBytes, 1, (most) => most);
+}
+
+function planned(
+  count: number,
+  dimensions: number,
+  frameBytes: number,
+  componentBytes: number,
+  cut: (most: number) => number,
+): AnchorPlan {
+  const most = Math.floor((frameBytes - ANCHOR_FRAME_BYTES) / componentBytes);
   const components = count * dimensions;
   if (!(count >= 1 && dimensions >= 1 && most >= 1 && components <= COMPONENTS_MAX))
     throw new AlignmentError(
       "bad-plan",
       `${count} × ${dimensions} anchors cannot travel in frames of ${frameBytes} bytes.`,
     );
-  const chunkComponents = most < dimensions ? partOf(dimensions, most) : most - (most % dimensions);
-  return { count, dimensions, chunkComponents, chunks: Math.ceil(components / chunkComponents) };
+  const chunkComponents = cut(most);
+  return { count, dimensions, chunkComponents, chunks: Math.ceil(components / chunkComponents), componentBytes };
 }
 
 /** Anchors in equal parts, where there are some; else as much as a frame holds, across anchors. */
@@ -45,6 +67,12 @@ export function chunkSpan(plan: AnchorPlan, chunk: number): { readonly first: nu
   return { first, end: Math.min(plan.count * plan.dimensions, first + plan.chunkComponents) };
 }
 
+/** A chunk's part of a whole set, as a view. */
+export function chunkBytes(plan: AnchorPlan, set: Uint8Array, chunk: number): Uint8Array {
+  const { first, end } = chunkSpan(plan, chunk);
+  return set.subarray(first * plan.componentBytes, end * plan.componentBytes);
+}
+
 /** The anchors that a chunk has a part of, from `first` up to but not including `end`. */
 export function chunkRows(plan: AnchorPlan, chunk: number): { readonly first: number; readonly end: number } {
   const { first, end } = chunkSpan(plan, chunk);
@@ -52,30 +80,30 @@ export function chunkRows(plan: AnchorPlan, chunk: number): { readonly first: nu
 }
 
 /** Bytes of all frames of a set. */
-export function planBytes({ count, dimensions, chunks }: AnchorPlan): number {
-  return chunks * ANCHOR_FRAME_BYTES + count * dimensions * HALF_BYTES;
+export function planBytes({ count, dimensions, chunks, componentBytes }: AnchorPlan): number {
+  return chunks * ANCHOR_FRAME_BYTES + count * dimensions * componentBytes;
 }
 
-/** Chunks as plain data: the halves, and for each chunk whether it is there. */
-export type HeldAnchors = { readonly halves: Uint8Array; readonly held: Uint8Array };
+/** Chunks as plain data: the bytes, and for each chunk whether it is there. */
+export type HeldAnchors = { readonly bytes: Uint8Array; readonly held: Uint8Array };
 
 /** Puts a set together, in whatever order and however often its chunks come. */
 export class AnchorCollection {
   readonly #plan: AnchorPlan;
-  readonly #halves: Uint8Array;
+  readonly #bytes: Uint8Array;
   readonly #held: Uint8Array;
   #missing: number;
 
   /** @param state what {@link state} gave before, of the same plan */
   constructor(plan: AnchorPlan, state?: HeldAnchors) {
     this.#plan = plan;
-    this.#halves = state?.halves.slice() ?? new Uint8Array(plan.count * plan.dimensions * HALF_BYTES);
+    this.#bytes = state?.bytes.slice() ?? new Uint8Array(plan.count * plan.dimensions * plan.componentBytes);
     this.#held = state?.held.slice() ?? new Uint8Array(plan.chunks);
     this.#missing = this.#held.reduce((sum, held) => sum - held, plan.chunks);
   }
 
   get state(): HeldAnchors {
-    return { halves: this.#halves.slice(), held: this.#held.slice() };
+    return { bytes: this.#bytes.slice(), held: this.#held.slice() };
   }
 
   get isComplete(): boolean {
@@ -83,11 +111,11 @@ export class AnchorCollection {
   }
 
   /** @returns whether it is a chunk of this set that was missing */
-  take(chunk: number, halves: Uint8Array): boolean {
+  take(chunk: number, bytes: Uint8Array): boolean {
     if (!(Number.isInteger(chunk) && chunk >= 0 && chunk < this.#plan.chunks) || this.#held[chunk] === 1) return false;
     const { first, end } = chunkSpan(this.#plan, chunk);
-    if (halves.length !== (end - first) * HALF_BYTES) return false;
-    this.#halves.set(halves, first * HALF_BYTES);
+    if (bytes.length !== (end - first) * this.#plan.componentBytes) return false;
+    this.#bytes.set(bytes, first * this.#plan.componentBytes);
     this.#held[chunk] = 1;
     this.#missing--;
     return true;
@@ -99,9 +127,9 @@ export class AnchorCollection {
     return gaps(held, this.#plan.chunks);
   }
 
-  /** The halves of all anchors; those that are missing read 0. */
-  get halves(): Uint8Array {
-    return this.#halves;
+  /** The bytes of all anchors; those that are missing read 0. */
+  get bytes(): Uint8Array {
+    return this.#bytes;
   }
 }
 

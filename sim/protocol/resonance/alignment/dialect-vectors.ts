@@ -18,42 +18,39 @@ export function spaceWord(spaceHash32: number): string {
 }
 
 export class DialectVectors implements StateCodec {
+  /** Relays cannot know the spaces of others; the gateway checks them against its sessions. */
+  readonly acceptsAnySpace = true;
   readonly #encoder: Encoder;
   readonly #packing: Packing;
   readonly #dialect: () => Dialect;
   readonly #alignmentFor: ((event: SemanticEvent) => Alignment | undefined) | undefined;
-  /** What a relay makes of a state that is not for it. */
-  readonly #passing: Understood;
 
   /** @param alignmentFor how the gateway reads an event; undefined at those who pass events on */
-  constructor(
-    host: Host,
-    network: AlignmentNetwork,
-    packing: Packing,
-    alignmentFor?: (event: SemanticEvent) => Alignment | undefined,
-  ) {
+  constructor(host: Host, network: AlignmentNetwork, alignmentFor?: (event: SemanticEvent) => Alignment | undefined) {
     this.#encoder = network.settings.dialects.settings.encoder;
-    this.#packing = packing;
+    this.#packing = network.settings.packing;
     this.#dialect = () => network.dialectOf(host);
     this.#alignmentFor = alignmentFor;
-    this.#passing = { state: { components: new Int8Array(this.#encoder.dimensions) }, value: Number.NaN };
+  }
+
+  get spaceHash32(): number {
+    return this.#dialect().spaceHash32;
   }
 
   get meta(): SemanticEvent["meta"] {
-    return [[SPACE_KEY, spaceWord(this.#dialect().spaceHash32)]];
+    return [[SPACE_KEY, spaceWord(this.spaceHash32)]];
   }
 
   pack(state: Codeword): Uint8Array {
     return this.#packing.encode(this.#dialect().speak(state.components));
   }
 
-  understand(event: SemanticEvent): Understood | VectorError {
+  understand(event: SemanticEvent): Understood | VectorError | undefined {
     const { dimensions } = this.#encoder;
     if (event.dimensions !== dimensions)
       return new VectorError("wrong-length", `The network uses ${dimensions} dimensions, not ${event.dimensions}.`);
-    if (this.#alignmentFor === undefined) return this.#passing;
-    const alignment = this.#alignmentFor(event);
-    if (alignment === undefined) return new VectorError("bad-code", "The vector's space is not aligned.");
+    const alignment = this.#alignmentFor?.(event);
+    if (alignment === undefined) return undefined;
     try {
       const ours = aligned(alignment, this.#packing.decode(event.vector, dimensions));
       const components = this.#dialect().understand(ours);

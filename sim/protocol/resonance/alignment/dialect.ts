@@ -5,6 +5,7 @@
 
 import { deriveKey, type Key, normals } from "../../../base/chance.ts";
 import type { Encoder } from "../../../base/encoder.ts";
+import { hashOfName } from "../../../base/name-index.ts";
 import { stored } from "../../../base/stored.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { randomRotation, rotated, rotatedBack } from "./random-rotation.ts";
@@ -15,12 +16,18 @@ export interface DialectSettings {
   readonly networkKey: Key;
   /** Standard deviation of the noise with which a node's encoder sees anchors, by that of a component of the anchor. */
   readonly noise: number;
+  /** How many different encoders the sensors have; left out: each its own. */
+  readonly encoders?: number | undefined;
+  /** Whether the gateways' space is the network encoder's own, in which codewords are trits. */
+  readonly isGatewayUnrotated?: boolean;
 }
 
 /** Components of what is read are steps of this many to the largest: those of a signed byte. */
 const STEPS = 127;
 /** Anchors that are kept, the others being drawn each time: those of an alignment as published. */
 const ANCHORS_KEPT = 1000;
+
+const GATEWAYS = "gateways";
 
 /** All dialects of a network, each worked out once. */
 export class Dialects {
@@ -34,12 +41,14 @@ export class Dialects {
 
   /** That of the gateways. */
   ofGateways(): Dialect {
-    return this.#of("gateways", "gateways");
+    return this.#of(GATEWAYS, GATEWAYS);
   }
 
   /** @param generation counts up each time that this node's encoder is replaced; its space keeps its name */
   ofSensor(node: string, generation: number): Dialect {
-    return this.#of(`sensor/${node}`, `sensor/${node}/${generation}`);
+    const { encoders } = this.settings;
+    const spaceId = encoders === undefined ? `sensor/${node}` : `encoder/${encoderOf(node, encoders)}`;
+    return this.#of(spaceId, `${spaceId}/${generation}`);
   }
 
   /** Anchor number `row`, as everybody draws it. */
@@ -57,6 +66,12 @@ export class Dialects {
   }
 }
 
+/** Nodes that are numbered take the encoders in turn, so that all are used; others by a hash of their name. */
+function encoderOf(node: string, encoders: number): number {
+  const [number] = /\d{1,9}$/.exec(node) ?? [hashOfName(node) >>> 0];
+  return Number(number) % encoders;
+}
+
 /** One encoder, as it is now. */
 export class Dialect {
   readonly spaceId: string;
@@ -67,11 +82,15 @@ export class Dialect {
 
   /** @param spaceId what it calls its space @param name of this generation of it */
   constructor(network: Dialects, spaceId: string, name: string) {
-    const { networkKey, encoder } = network.settings;
+    const { networkKey, encoder, isGatewayUnrotated } = network.settings;
+    const { dimensions } = encoder;
     this.spaceId = spaceId;
     this.spaceHash32 = spaceHash32({ spaceId, arch: "rotated", dataSig: "" });
     this.#network = network;
-    this.#rotation = randomRotation(deriveKey(networkKey, `dialect/${name}`), encoder.dimensions);
+    this.#rotation =
+      isGatewayUnrotated === true && spaceId === GATEWAYS
+        ? Float64Array.from({ length: dimensions * dimensions }, (_, i) => (i % (dimensions + 1) === 0 ? 1 : 0))
+        : randomRotation(deriveKey(networkKey, `dialect/${name}`), dimensions);
     this.#noiseKey = deriveKey(networkKey, `noise/${name}`);
   }
 
@@ -80,9 +99,28 @@ export class Dialect {
     return rotated(components, this.#rotation);
   }
 
+  /** The inverse of {@link speak}. */
+  unrotated(vector: ArrayLike<number>): Float64Array {
+    return rotatedBack(vector, this.#rotation);
+  }
+
+  /**
+   * The true error of a rotation from this space into another: the mean cosine distance between what it makes of a unit vector
+   * and that vector in the other space, over all directions.
+   */
+  errorOf(rotation: Float64Array, other: Dialect): number {
+    const { dimensions } = this.#network.settings.encoder;
+    let trace = 0;
+    for (let at = 0; at < dimensions * dimensions; at += dimensions) {
+      const axis = rotated(this.#rotation.subarray(at, at + dimensions), rotation);
+      for (let i = 0; i < dimensions; i++) trace += axis[i] * other.#rotation[at + i];
+    }
+    return Math.max(0, 1 - trace / dimensions);
+  }
+
   /** What a vector of this space says, in the steps of a codeword. */
   understand(vector: ArrayLike<number>): Int8Array {
-    const back = rotatedBack(vector, this.#rotation);
+    const back = this.unrotated(vector);
     const largest = back.reduce((most, component) => Math.max(most, Math.abs(component)), 0);
     return Int8Array.from(back, (component) => (largest === 0 ? 0 : Math.round((component / largest) * STEPS)));
   }

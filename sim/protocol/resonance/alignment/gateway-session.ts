@@ -87,7 +87,7 @@ export class GatewaySession {
       this.#probing = { session, probe, anchor: new AnchorCollection(probePlan) };
     const { anchor } = this.#probing;
     if (this.#probing.probe !== probe || !anchor.take(number - probe * probePlan.chunks, halves)) return undefined;
-    const values = fromHalves(anchor.halves);
+    const values = fromHalves(anchor.bytes);
     if (!anchor.isComplete || !values.every(Number.isFinite)) return undefined;
     const shape = { count: 1, dimensions: plan.dimensions };
     const ours = dialects.ofGateways().anchor(plan.count + probe);
@@ -108,7 +108,7 @@ export class GatewaySession {
     const collected = this.#collecting;
     if (collected?.anchors.isComplete !== true) return false;
     this.forget();
-    return collected.session === this.session && this.#align(collected.session, collected.anchors.halves);
+    return collected.session === this.session && this.#align(collected.session, collected.anchors.bytes);
   }
 
   #align(session: string, halves: Uint8Array): boolean {

@@ -4,11 +4,11 @@
  * come later. Where those no longer fit, it collects anew.
  */
 import type { Host } from "../../../host.ts";
+import type { FramedEvent } from "../event-framing.ts";
 import { passageOf } from "../handshake/gate.ts";
-import type { SemanticEvent } from "../semantic-event.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import { TYPE } from "../vframe/layout.ts";
-import type { AlignmentNetwork } from "./alignment-network.ts";
+import { type AlignmentNetwork, UNAWAITED_WORK } from "./alignment-network.ts";
 import { encodingWork, solvingWork, translatingWork } from "./alignment-work.ts";
 import { SPACE_KEY, spaceWord } from "./dialect-vectors.ts";
 import { GatewaySession, type GatewaySessionState } from "./gateway-session.ts";
@@ -19,8 +19,6 @@ import type { SessionRoutes } from "./session-routes.ts";
 
 export const COLLECT_TIMER = 13;
 export const SOLVE_WORK = 13;
-/** Nobody waits for it. */
-const UNAWAITED_WORK = 0;
 
 /** Without a new chunk for so long, what is missing is asked for again; doubled each time. Own choice: a few strobes a hop. */
 const QUIET_US = 10_000_000;
@@ -87,11 +85,12 @@ export class GatewaySessions {
   }
 
   /** How to read an event; undefined where it is not to be understood. */
-  alignmentFor({ nodeId, meta }: SemanticEvent): Alignment | undefined {
+  alignmentFor({ nodeId, meta, spaceHash32 }: FramedEvent): Alignment | undefined {
     const session = this.#sessions.get(nodeId);
     const { agreement } = session ?? {};
     const space = meta.find(([key]) => key === SPACE_KEY)?.[1];
-    const isAgreed = agreement !== undefined && space === spaceWord(agreement.peer.spaceHash32);
+    const agreed = agreement?.peer.spaceHash32;
+    const isAgreed = agreed !== undefined && space === spaceWord(agreed) && (spaceHash32 ?? agreed) === agreed;
     return isAgreed ? session?.alignment : undefined;
   }
 

@@ -8,7 +8,7 @@ import { readyDocument } from "../handshake/documents.ts";
 import { Initiator, type InitiatorState } from "../handshake/initiator.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 import type { Range } from "../vstream/ranges.ts";
-import type { AlignmentNetwork } from "./alignment-network.ts";
+import { type AlignmentNetwork, REPLACED_TIMER } from "./alignment-network.ts";
 import { encodingWork } from "./alignment-work.ts";
 import { type AnchorPlan, chunkRows, chunkSpan } from "./anchor-plan.ts";
 import { readControl } from "./read-control.ts";
@@ -19,7 +19,7 @@ import type { SessionRoutes } from "./session-routes.ts";
 const HANDSHAKE_TIMER = 11;
 const SESSION_TIMER = 12;
 const PAUSE_TIMER = 14;
-export const SENSOR_TIMERS: readonly number[] = [HANDSHAKE_TIMER, SESSION_TIMER, PAUSE_TIMER];
+export const SENSOR_TIMERS: readonly number[] = [HANDSHAKE_TIMER, SESSION_TIMER, PAUSE_TIMER, REPLACED_TIMER];
 export const ENCODE_WORK = 11;
 export const CHUNK_TOKEN = 11;
 
@@ -40,6 +40,8 @@ export type SensorState = {
   readonly session: string | null;
   /** Whether the gateway has said that it understands. */
   readonly isAligned: boolean;
+  /** The generation of the encoder whose anchors were asked for last. */
+  readonly generation: number;
   /** Chunks to send: those of the set by their numbers, those of probes behind them. */
   readonly queue: readonly Range[];
   /** Whether one is being encoded or sent. */
@@ -53,6 +55,7 @@ const NEW: SensorState = {
   initiator: { phase: "idle" },
   session: null,
   isAligned: false,
+  generation: 0,
   queue: [],
   isBusy: false,
   probes: 0,
@@ -112,6 +115,7 @@ export class SensorSession {
     if (phase === "idle" || phase === "failed") this.#begin();
     else if (phase === "asking") this.#initiator.resume();
     else this.#waitInSession();
+    this.#noteError();
   }
 
   onTimer(timer: number): void {
@@ -119,6 +123,7 @@ export class SensorSession {
       this.#initiator.onTimer();
       this.#follow();
     } else if (timer === PAUSE_TIMER) this.#pump();
+    else if (timer === REPLACED_TIMER) this.#noteError();
     else this.#onSessionTimer();
   }
 
@@ -200,7 +205,7 @@ export class SensorSession {
       this.#change({ isAligned: false });
       this.#host.note("aligning");
     }
-    this.#change({ waits: 0 });
+    this.#change({ waits: 0, generation: this.#network.generationOf(this.#host) });
     this.#waitInSession();
     const ranges = missing.filter(([first]) => first < plan.chunks);
     const queue = ranges.map(([first, last]): Range => [first, Math.min(last, plan.chunks - 1)]);
@@ -215,8 +220,14 @@ export class SensorSession {
     if (session !== this.#state.session || this.#state.isAligned) return;
     this.#change({ isAligned: true, queue: this.#state.queue.slice(0, this.#state.isBusy ? 1 : 0) });
     this.#host.note("aligned", residual);
+    this.#noteError();
     this.#waitInSession();
     this.#understood();
+  }
+
+  #noteError(): void {
+    const { isAligned, generation } = this.#state;
+    if (isAligned) this.#network.noteError(this.#host, this.#network.solveAtGateway(this.#host.name, generation));
   }
 
   #pump(): void {

@@ -1,4 +1,5 @@
 /** The V-Frames of an alignment: control as Sync, anchors as Think frames of streams of their own. */
+import { STREAM } from "../streams.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import type { Frame } from "../vframe/frame.ts";
 import type { Json, JsonObject } from "../vframe/json-slice.ts";
@@ -7,17 +8,12 @@ import { sync, think } from "../vframe/message.ts";
 import { f16Slice } from "../vframe/tensor.ts";
 import type { Range } from "../vstream/ranges.ts";
 
-const CONTROL_STREAM = 0;
-/** Numbered by chunk. */
-const ANCHOR_STREAM = 1;
-/** Numbered on from probe to probe. */
-const PROBE_STREAM = 2;
 /** Ranges in one request: the rest is asked for later. With them it stays below 400 bytes. */
 const RANGES_MAX = 16;
 
 /** @param spaceHash32 the space that the sender lives in */
 export function controlFrame(document: JsonObject, spaceHash32: number): Uint8Array {
-  return encodeFrame({ ...sync(document), ...common(CONTROL_STREAM, 0, spaceHash32) });
+  return encodeFrame({ ...sync(document), ...common(STREAM.control, 0, spaceHash32) });
 }
 
 /** Of a set, or (`probe`) of one anchor more, by which the health of an alignment is told. */
@@ -32,7 +28,7 @@ export function anchorFrame(
   components: ArrayLike<number>,
   spaceHash32: number,
 ): Uint8Array {
-  const stream = kind === "set" ? ANCHOR_STREAM : PROBE_STREAM;
+  const stream = kind === "set" ? STREAM.anchors : STREAM.probes;
   return encodeFrame({ ...think(f16Slice(components)), ...common(stream, number, spaceHash32) });
 }
 
@@ -43,9 +39,9 @@ export interface AnchorPart extends ChunkName {
 
 /** The anchors in a frame; undefined where there are none. */
 export function readAnchors({ type, streamId, frameSeq, slices }: Frame): AnchorPart | undefined {
-  const isKnown = streamId === ANCHOR_STREAM || streamId === PROBE_STREAM;
+  const isKnown = streamId === STREAM.anchors || streamId === STREAM.probes;
   if (type !== TYPE.think || !isKnown || slices.length !== 1 || slices[0].dtype !== DTYPE.f16) return undefined;
-  const kind = streamId === ANCHOR_STREAM ? "set" : "probe";
+  const kind = streamId === STREAM.anchors ? "set" : "probe";
   return { kind, number: Number(frameSeq), halves: slices[0].payload };
 }
 

@@ -6,10 +6,11 @@
  */
 import { stored } from "../../../base/stored.ts";
 import { FrameMemo } from "../../mesh/frame-memo.ts";
+import { isAnchorExchange, STREAM, streamOf } from "../streams.ts";
 import { decodeFrame } from "../vframe/decode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import { FrameError } from "../vframe/frame-error.ts";
-import { MODALITY, UINT32_MAX, VERSION } from "../vframe/layout.ts";
+import { MODALITY, UINT32_MAX } from "../vframe/layout.ts";
 import { readMessage, think } from "../vframe/message.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { byteSlice } from "../vframe/tensor.ts";
@@ -43,16 +44,17 @@ export function encodeBeacon({ cycles, isAsking, ordinal }: Beacon, space: numbe
   view.setUint8(8, isAsking ? 1 : 0);
   return encodeFrame({
     ...think(byteSlice(payload)),
-    streamId: 0,
+    streamId: STREAM.control,
     frameSeq: BigInt(ordinal),
     spaceHash32: space,
     modality: MODALITY.mixed,
   });
 }
 
-/** Whether bytes can be a V-Frame rather than an event: protobuf messages do not begin with its version. */
+/** Whether bytes are a V-Frame that is for no other part of the stack. */
 export function looksLikeBeacon(frame: Uint8Array): boolean {
-  return frame[0] === VERSION;
+  const stream = streamOf(frame);
+  return stream >= 0 && stream !== STREAM.events && !isAnchorExchange(stream);
 }
 
 /**

@@ -1,91 +1,61 @@
 /** A node of any protocol that also keeps its phase: beacons are the lock's, everything else is the protocol's own. */
-import type {
-  Address,
-  Host,
-  PlainData,
-  Protocol,
-  ProtocolNode,
-  SampleBlock,
-  SendOutcome,
-  StreamClosure,
-  StreamId,
-} from "../../../host.ts";
-import type { Comparing, Comparison } from "../../mesh/comparing.ts";
+import type { Address, Host, PlainData, Protocol, ProtocolNode, SendOutcome } from "../../../host.ts";
+import { NodeLayer } from "../node-layer.ts";
 import { looksLikeBeacon } from "./beacon.ts";
 import { BEACON_TIMER, BEACON_TOKEN, PhaseLock, type PhaseNetwork, type PhaseState } from "./phase-lock.ts";
 import { RootLock, type RootState } from "./root-lock.ts";
 
-/** Both states, side by side. */
-export type LockedState = { readonly phase: PhaseState | RootState; readonly protocol: PlainData };
+/** Both states, side by side. A node that restarts has no phase. */
+export type LockedState = { readonly phase: PhaseState | RootState | null; readonly protocol: PlainData };
 
-export class LockedNode implements ProtocolNode {
-  readonly #inner: ProtocolNode;
+export class LockedNode extends NodeLayer {
+  protected readonly inner: ProtocolNode;
   readonly #lock: PhaseLock | RootLock;
 
-  /** @param inner of a protocol that uses neither {@link BEACON_TIMER} nor {@link BEACON_TOKEN}, and sends no V-Frames */
+  /** @param inner of a protocol that uses neither {@link BEACON_TIMER} nor {@link BEACON_TOKEN}, and opens no streams */
   constructor(inner: ProtocolNode, lock: PhaseLock | RootLock) {
-    this.#inner = inner;
+    super();
+    this.inner = inner;
     this.#lock = lock;
   }
 
-  start(): void {
+  override start(): void {
     this.#lock.start();
-    this.#inner.start();
+    this.inner.start();
   }
-  scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#inner.scanSamples(block, from, to);
-  }
-  compare(value: number, label: number): Comparison | undefined {
-    return (this.#inner as Partial<Comparing>).compare?.(value, label);
-  }
-  onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    this.#inner.onSample(block, index, takenAtUs);
-  }
-  onFrame(frame: Uint8Array, from: Address, ageUs?: number): void {
+  override onFrame(frame: Uint8Array, from: Address, ageUs?: number): void {
     if (looksLikeBeacon(frame)) this.#lock.onFrame(frame, ageUs);
-    else this.#inner.onFrame(frame, from, ageUs);
+    else this.inner.onFrame(frame, from, ageUs);
   }
-  onSendOutcome(token: number, outcome: SendOutcome): void {
+  override onSendOutcome(token: number, outcome: SendOutcome): void {
     if (token === BEACON_TOKEN) this.#lock.onSent();
-    else this.#inner.onSendOutcome(token, outcome);
+    else this.inner.onSendOutcome(token, outcome);
   }
-  onTimer(timer: number): void {
+  override onTimer(timer: number): void {
     if (timer === BEACON_TIMER) this.#lock.onTimer();
-    else this.#inner.onTimer(timer);
-  }
-  onWorkDone(token: number): void {
-    this.#inner.onWorkDone(token);
-  }
-  onStreamOpen(stream: StreamId, incoming: boolean): void {
-    this.#inner.onStreamOpen(stream, incoming);
-  }
-  onStreamData(stream: StreamId, bytes: Uint8Array): void {
-    this.#inner.onStreamData(stream, bytes);
-  }
-  onStreamWritable(stream: StreamId): void {
-    this.#inner.onStreamWritable(stream);
-  }
-  onStreamClosed(stream: StreamId, why: StreamClosure): void {
-    this.#inner.onStreamClosed(stream, why);
+    else this.inner.onTimer(timer);
   }
   snapshot(): LockedState {
-    return { phase: this.#lock.snapshot(), protocol: this.#inner.snapshot() };
+    return { phase: this.#lock.snapshot(), protocol: this.inner.snapshot() };
   }
 }
 
-function lockOf(host: Host, network: PhaseNetwork, state?: LockedState["phase"]): PhaseLock | RootLock {
+function lockOf(host: Host, network: PhaseNetwork, state?: PhaseState | RootState): PhaseLock | RootLock {
   if (network.rule === "root") return new RootLock(host, network, state as RootState | undefined);
   return new PhaseLock(host, network, state as PhaseState | undefined);
 }
 
 /** A protocol whose nodes also keep their phase. */
 export function locked(protocol: Protocol, network: PhaseNetwork): Protocol {
+  const { identityIn, storedOf } = protocol;
   return {
-    sampleWork: protocol.sampleWork,
+    ...protocol,
+    ...(identityIn && { identityIn: (frame) => (looksLikeBeacon(frame) ? undefined : identityIn(frame)) }),
+    ...(storedOf && { storedOf: (state) => ({ phase: null, protocol: storedOf((state as LockedState).protocol) }) }),
     create: (host: Host) => new LockedNode(protocol.create(host), lockOf(host, network)),
     restore: (host: Host, state: PlainData) => {
       const { phase, protocol: inner } = state as LockedState;
-      return new LockedNode(protocol.restore(host, inner), lockOf(host, network, phase));
+      return new LockedNode(protocol.restore(host, inner), lockOf(host, network, phase ?? undefined));
     },
   };
 }

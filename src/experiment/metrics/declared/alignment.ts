@@ -1,5 +1,4 @@
 /** Metrics of Procrustes alignment, measured against the true rotations. */
-import { US_PER_S } from "../../../../sim/base/units.ts";
 import type { Network } from "../../../../sim/net/network.ts";
 import type { AlignmentRecord } from "../alignment.ts";
 import type { Declarations } from "../declaration.ts";
@@ -17,7 +16,7 @@ export const ALIGNMENT = {
     unit: "s",
     isOptional: true,
     doc: "when 95 % of the living nodes were first aligned; `null` where they never were",
-    of: ({ alignment: { alignedUs } }) => (Number.isNaN(alignedUs) ? null : alignedUs / US_PER_S),
+    of: ({ alignment }) => alignment.alignedS,
     rows: [{ label: "95 % aligned after", as: "time" }],
   },
   alignmentError: {

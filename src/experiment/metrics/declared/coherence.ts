@@ -32,7 +32,7 @@ export const COHERENCE = {
     type: "number",
     isOptional: true,
     doc: "share of the living nodes that are phase-locked at the end, by their own criterion",
-    of: ({ looks }) => looks.at(-1)?.inStepShare ?? null,
+    of: ({ lockedShare }) => lockedShare,
     rows: [{ label: "nodes locked at the end", as: "percent" }],
   },
 } as const satisfies Declarations<CoherenceRecord>;

@@ -1,15 +1,11 @@
 /**
- * A Resonance node whose network aligns its embedding spaces. Every sensor speaks in its own; the gateway understands a
- * sensor from the end of their alignment on. What comes before that, or in another space than the one agreed on, is not
- * understood, and lost.
+ * A Resonance node whose gateway aligns each sensor's embedding space with its own (`alignment.with: gateway`). Sensors send in
+ * their own spaces. An event that arrives before the alignment, or in another space than the agreed one, cannot be read.
  */
-import type { Address, Host, PlainData, Protocol, SampleBlock, SendOutcome } from "../../../host.ts";
-import type { Comparison } from "../../mesh/comparing.ts";
-import { EventError } from "../../mesh/event-error.ts";
-import { FrameNode } from "../../mesh/frame-node.ts";
+import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
+import type { FramedEvent } from "../event-framing.ts";
+import { NodeLayer } from "../node-layer.ts";
 import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
-import { lookAtEvent } from "../semantic-event.ts";
-import type { Packing } from "../vector/packing.ts";
 import type { AlignmentNetwork } from "./alignment-network.ts";
 import { translatingWork } from "./alignment-work.ts";
 import { DialectVectors } from "./dialect-vectors.ts";
@@ -22,15 +18,8 @@ const TRANSLATE_WORK = 14;
 /** Events that wait for the gateway's processor: own choice. */
 const UNREAD_MAX = 1024;
 
-/** The network and what its nodes speak. */
-export interface AlignedNetwork {
-  readonly resonance: ResonanceNetwork;
-  readonly alignment: AlignmentNetwork;
-  readonly packing: Packing;
-}
-
 /** As plain data. */
-export type AlignedState = {
+export type GatewayAlignedState = {
   /** `null`: as after the first boot. */
   readonly protocol: ResonanceState | null;
   readonly ways: WaysDown;
@@ -39,57 +28,46 @@ export type AlignedState = {
   readonly unread: readonly { readonly frame: Uint8Array; readonly from: Address }[];
 };
 
-export class AlignedNode extends FrameNode {
+export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   readonly #host: Host;
-  readonly #dimensions: number;
-  readonly #inner: ResonanceNode;
+  readonly #resonance: ResonanceNetwork;
+  protected readonly inner: ResonanceNode;
   readonly #routes: SessionRoutes;
   readonly #sensor: SensorSession | undefined;
   readonly #gateway: GatewaySessions | undefined;
   /** Events that the gateway is about to read. */
-  #unread: AlignedState["unread"];
+  #unread: GatewayAlignedState["unread"];
 
   /** @param state what {@link snapshot} gave before */
-  constructor(host: Host, { resonance, alignment, packing }: AlignedNetwork, state?: AlignedState) {
+  constructor(host: Host, resonance: ResonanceNetwork, alignment: AlignmentNetwork, state?: GatewayAlignedState) {
     super();
     const routes = new SessionRoutes(host, state?.ways);
     const gateway = host.isGateway
       ? new GatewaySessions(host, alignment, routes, state?.gateway ?? undefined)
       : undefined;
-    const vectors = new DialectVectors(host, alignment, packing, gateway && ((event) => gateway.alignmentFor(event)));
+    const vectors = new DialectVectors(host, alignment, gateway && ((event) => gateway.alignmentFor(event)));
     this.#host = host;
-    this.#dimensions = resonance.encoder.dimensions;
+    this.#resonance = resonance;
     this.#routes = routes;
     this.#gateway = gateway;
-    this.#inner = new ResonanceNode(host, { ...resonance, vectors }, state?.protocol ?? undefined);
+    this.inner = new ResonanceNode(host, { ...resonance, vectors }, state?.protocol ?? undefined);
     this.#unread = state?.unread ?? [];
     if (!host.isGateway) {
-      const understood = () => this.#inner.repeat();
+      const understood = () => this.inner.repeat();
       this.#sensor = new SensorSession(host, alignment, routes, understood, state?.sensor ?? undefined);
     }
   }
 
   override start(): void {
-    this.#inner.start();
+    this.inner.start();
     this.#sensor?.start();
     this.#gateway?.start();
     for (const _ of this.#unread) this.#askToRead();
   }
 
-  override scanSamples(block: SampleBlock, from: number, to: number): number {
-    return this.#inner.scanSamples(block, from, to);
-  }
-
-  compare(value: number, label: number): Comparison | undefined {
-    return this.#inner.compare(value, label);
-  }
-  override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
-    this.#inner.onSample(block, index, takenAtUs);
-  }
-
   override onFrame(frame: Uint8Array, from: Address): void {
     if (isEnvelope(frame)) this.#hearSession(frame, from);
-    else if (this.#gateway === undefined) this.#inner.onFrame(frame, from);
+    else if (this.#gateway === undefined) this.inner.onFrame(frame, from);
     else this.#hearEvent(frame, from, this.#gateway);
   }
 
@@ -100,7 +78,7 @@ export class AlignedNode extends FrameNode {
   override onTimer(timer: number): void {
     if (SENSOR_TIMERS.includes(timer)) this.#sensor?.onTimer(timer);
     else if (timer === COLLECT_TIMER) this.#gateway?.onTimer();
-    else this.#inner.onTimer(timer);
+    else this.inner.onTimer(timer);
   }
 
   override onWorkDone(token: number): void {
@@ -109,9 +87,9 @@ export class AlignedNode extends FrameNode {
     else if (token === TRANSLATE_WORK) this.#read();
   }
 
-  snapshot(): AlignedState {
+  snapshot(): GatewayAlignedState {
     return {
-      protocol: this.#inner.snapshot(),
+      protocol: this.inner.snapshot(),
       ways: this.#routes.state,
       sensor: this.#sensor?.state ?? null,
       gateway: this.#gateway?.state ?? null,
@@ -125,11 +103,13 @@ export class AlignedNode extends FrameNode {
     else if (envelope !== undefined) this.#sensor?.receive(envelope.frame);
   }
 
-  /** An event is read once the processor has turned its vector into the gateway's space. */
+  /** An event is read once the processor has rotated its vector into the gateway's space. */
   #hearEvent(frame: Uint8Array, from: Address, gateway: GatewaySessions): void {
-    const event = lookAtEvent(frame);
-    if (event instanceof EventError) this.#inner.onFrame(frame, from);
-    else if (gateway.alignmentFor(event) === undefined) this.#host.note("not-aligned");
+    const { framing, route } = this.#resonance;
+    const event = framing.decode(frame);
+    // The many copies of a flood are not worth a rotation each.
+    if (event === undefined || (route === "flood" && this.inner.knows(event))) this.inner.onFrame(frame, from);
+    else if (gateway.alignmentFor(event) === undefined) this.#reject(event, frame, from);
     else if (this.#unread.length >= UNREAD_MAX) this.#host.note("overflow");
     else {
       this.#unread = [...this.#unread, { frame, from }];
@@ -137,34 +117,29 @@ export class AlignedNode extends FrameNode {
     }
   }
 
+  /** A flood goes on, since the sender's own gateway may lie behind this one. */
+  #reject(event: FramedEvent, frame: Uint8Array, from: Address): void {
+    this.#host.note(event.spaceHash32 === undefined ? "not-aligned" : "unknown-space");
+    if (this.#resonance.route === "flood") this.inner.onFrame(frame, from);
+  }
+
   #askToRead(): void {
-    this.#host.work(translatingWork(1, this.#dimensions), TRANSLATE_WORK);
+    this.#host.work(translatingWork(1, this.#resonance.encoder.dimensions), TRANSLATE_WORK);
   }
 
   #read(): void {
     const [first, ...others] = this.#unread;
     if (first === undefined || this.#gateway === undefined) return;
     this.#unread = others;
-    const event = lookAtEvent(first.frame);
+    const event = this.#resonance.framing.decode(first.frame);
     // Meanwhile the space may have turned out to fit no longer.
-    if (!(event instanceof EventError) && this.#gateway.alignmentFor(event) === undefined)
-      this.#host.note("not-aligned");
-    else this.#inner.onFrame(first.frame, first.from);
+    if (event !== undefined && this.#gateway.alignmentFor(event) === undefined)
+      this.#reject(event, first.frame, first.from);
+    else this.inner.onFrame(first.frame, first.from);
   }
 }
 
 /** Sessions and alignments are in flash, or each restart of a gateway would have all sensors send their anchors again. Own choice. */
-function storedOf(state: PlainData): PlainData {
-  return { ...(state as AlignedState), protocol: null, unread: [] };
-}
-
-/** Resonance in a network that aligns its spaces. */
-export function alignedProtocol(network: AlignedNetwork): Protocol {
-  return {
-    sampleWork: network.resonance.encoder.work,
-    isSetUp: isEnvelope,
-    storedOf,
-    create: (host) => new AlignedNode(host, network),
-    restore: (host, state) => new AlignedNode(host, network, state as AlignedState),
-  };
+export function storedOfGateway(state: PlainData): PlainData {
+  return { ...(state as GatewayAlignedState), protocol: null, unread: [] };
 }

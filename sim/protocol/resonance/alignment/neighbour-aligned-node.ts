@@ -1,0 +1,342 @@
+/**
+ * A Resonance node that aligns itself with the common space by anchors from a neighbour (`alignment.with: neighbour`).
+ *
+ * The gateways' anchors spread hop by hop as a code image does in Deluge (J. Hui, D. Culler, SenSys 2004): a node asks a
+ * neighbour for the chunks that it lacks, the neighbour broadcasts them, and all in range keep what they overhear. With the
+ * whole set a node solves Procrustes against its own anchors, and then serves others.
+ *
+ * It passes on the gateways' anchors unchanged, not its own after rotation. So no error accumulates along the hops, chunks from
+ * different neighbours fit together, and a replaced encoder is aligned again without traffic. The price is flash for one set.
+ */
+import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
+import { NodeLayer } from "../node-layer.ts";
+import { type ResonanceNetwork, ResonanceNode, type ResonanceState } from "../resonance-node.ts";
+import { isAnchorExchange, streamOf } from "../streams.ts";
+import { type AlignmentNetwork, REPLACED_TIMER, type Solution, UNAWAITED_WORK } from "./alignment-network.ts";
+import { encodingWork, solvingWork, translatingWork } from "./alignment-work.ts";
+import { type AnchorMessage, chunkFrame, readAnchorMessage, requestFrame } from "./anchor-exchange-frames.ts";
+import { AnchorCollection, chunkBytes, type HeldAnchors } from "./anchor-plan.ts";
+import { CommonSpaceVectors } from "./common-space-vectors.ts";
+
+const REQUEST_TIMER = 11;
+const SEND_TIMER = 12;
+const PROBE_TIMER = 13;
+const SOLVE_WORK = 11;
+const CHUNK_TOKEN = 11;
+const REQUEST_TOKEN = 12;
+/** In place of a requester's address. */
+const EVERYONE = -1;
+
+/**
+ * Without a chunk for one to two times this long, a node asks for the rest. Own choice: with 1 s, requests
+ * congested a field of 200 duty-cycled nodes.
+ */
+const QUIET_US = 4_000_000;
+/** The wait doubles with each unanswered request, so often. Own choice: a node then asks about once a minute. */
+const DOUBLINGS_MAX = 3;
+/** Unanswered requests after which a node also tries other neighbours, and unicast. Own choice: about a minute. */
+const PATIENCE = 4;
+/** Pause between two chunks at most, which lets other frames through. Own choice: as gossip's jitter. */
+const GAP_US = 20_000;
+/** The same after a chunk for which the queue had no room. Own choice: the time that a few strobes take. */
+const PAUSE_US = 1_000_000;
+/** Chunks that a node asks for at a time. Own choice: two pages of Deluge. */
+const PAGE_CHUNKS = 96;
+/** Requesters that are served by unicast at a time; further ones ask again. Own choice, to bound memory. */
+const REQUESTERS_MAX = 64;
+
+/** What changes in a node beside its anchors and queues. */
+type Progress = {
+  /** The generation of its encoder that it last solved for, or `null`. */
+  generation: number | null;
+  isSolving: boolean;
+  /** The neighbour that it asked last, or `null`. */
+  source: Address | null;
+  unanswered: number;
+  /** Whether a broadcast chunk has ever arrived: none reaches a radio that sleeps between polls. */
+  hearsBroadcasts: boolean;
+  isExpecting: boolean;
+  /** Whether a neighbour asked before this node could serve. */
+  wasAsked: boolean;
+  isSending: boolean;
+};
+
+/** As plain data. */
+export type NeighbourAlignedState = {
+  /** `null`: as after the first boot. */
+  readonly protocol: ResonanceState | null;
+  readonly anchors: HeldAnchors;
+  readonly progress: Readonly<Progress>;
+  readonly queues: readonly (readonly [to: Address, chunks: readonly number[]])[];
+};
+
+const NEW: Readonly<Progress> = {
+  generation: null,
+  isSolving: false,
+  source: null,
+  unanswered: 0,
+  hearsBroadcasts: false,
+  isExpecting: false,
+  wasAsked: false,
+  isSending: false,
+};
+
+export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
+  protected readonly inner: ResonanceNode;
+  readonly #host: Host;
+  readonly #network: AlignmentNetwork;
+  readonly #progress: Progress;
+  /** The chunks to send, by requester, in the order in which these are served. */
+  readonly #queues: Map<Address, Set<number>>;
+  #anchors: AnchorCollection;
+
+  /** @param state what {@link snapshot} gave before */
+  constructor(host: Host, resonance: ResonanceNetwork, network: AlignmentNetwork, state?: NeighbourAlignedState) {
+    super();
+    const { plan } = network.settings;
+    // After a fork to another plan, the anchors are collected anew.
+    const kept = state?.anchors.bytes.length === plan.count * plan.dimensions ? state : undefined;
+    const isKept = kept?.anchors.held.length === plan.chunks;
+    this.#host = host;
+    this.#network = network;
+    this.#progress = { ...(isKept ? kept.progress : NEW) };
+    this.#queues = new Map(isKept ? kept.queues.map(([to, chunks]) => [to, new Set(chunks)]) : []);
+    this.#anchors = host.isGateway
+      ? network.commonAnchors
+      : network.deduplicated(new AnchorCollection(plan, isKept ? kept.anchors : undefined));
+    const vectors = new CommonSpaceVectors(host, resonance, network, () => this.#solution?.alignment);
+    this.inner = new ResonanceNode(
+      host,
+      host.isGateway ? resonance : { ...resonance, vectors },
+      state?.protocol ?? undefined,
+    );
+  }
+
+  override start(): void {
+    const { plan, dialects } = this.#network.settings;
+    this.inner.start();
+    this.#progress.isSending = false;
+    this.#progress.isExpecting = false;
+    this.#sendSoon(GAP_US);
+    if (this.#host.isGateway) {
+      this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), UNAWAITED_WORK);
+      return;
+    }
+    this.#host.note("aligning");
+    if (!this.#anchors.isComplete) this.#waitForChunks();
+    else if (this.#progress.isSolving || this.#progress.generation === null) this.#solve();
+    else this.#monitor();
+  }
+
+  override onFrame(frame: Uint8Array, from: Address): void {
+    if (!isAnchorExchange(streamOf(frame))) {
+      this.inner.onFrame(frame, from);
+      return;
+    }
+    const message = readAnchorMessage(frame);
+    if (message === undefined) this.#host.note("malformed");
+    else if (message.spaceHash32 !== this.#network.anchorSpace) this.#host.note("unknown-space");
+    else if (message.kind === "request") this.#hearRequest(message, from);
+    else this.#hearChunk(message, from);
+  }
+
+  override onTimer(timer: number): void {
+    if (timer === REQUEST_TIMER) this.#request();
+    else if (timer === SEND_TIMER) this.#sendChunk();
+    else if (timer === PROBE_TIMER) this.#probe();
+    else if (timer === REPLACED_TIMER) this.#network.noteError(this.#host, this.#solution);
+    else this.inner.onTimer(timer);
+  }
+
+  override onSendOutcome(token: number, outcome: SendOutcome): void {
+    if (token !== CHUNK_TOKEN) return;
+    this.#progress.isSending = false;
+    this.#sendSoon(outcome === "dropped" ? PAUSE_US : GAP_US);
+  }
+
+  override onWorkDone(token: number): void {
+    if (token !== SOLVE_WORK || !this.#progress.isSolving) return;
+    this.#progress.isSolving = false;
+    this.#progress.generation = this.#network.generationOf(this.#host);
+    const solution = this.#solution;
+    if (solution === undefined) this.#host.note("drifted");
+    else this.#host.note("aligned", solution.alignment.residual);
+    this.#monitor();
+    this.inner.repeat();
+    // One chunk tells those who asked too early to ask again.
+    if (this.#progress.wasAsked) this.#enqueue(EVERYONE, [0]);
+    this.#progress.wasAsked = false;
+  }
+
+  snapshot(): NeighbourAlignedState {
+    return {
+      protocol: this.inner.snapshot(),
+      anchors: this.#anchors.state,
+      progress: { ...this.#progress },
+      queues: [...this.#queues].map(([to, chunks]) => [to, [...chunks]] as const),
+    };
+  }
+
+  /** The rotation into the common space; `undefined` until there is one that fits. */
+  get #solution(): Solution | undefined {
+    const { generation, isSolving } = this.#progress;
+    if (generation === null || isSolving) return undefined;
+    return this.#network.solveAtNode(this.#host.name, generation, this.#anchors);
+  }
+
+  // Collecting anchors.
+
+  #waitForChunks(): void {
+    const waitUs = QUIET_US * (1 << Math.min(DOUBLINGS_MAX, this.#progress.unanswered));
+    this.#host.setTimer(REQUEST_TIMER, Math.floor(waitUs * (1 + this.#host.random())));
+  }
+
+  #request(): void {
+    if (this.#anchors.isComplete) return;
+    const host = this.#host;
+    const progress = this.#progress;
+    const source = this.#nextSource();
+    const mayBeAsleep = !progress.hearsBroadcasts && (host.isLeaf === true || progress.unanswered >= PATIENCE);
+    const isUnicast = !host.sharedMedium || mayBeAsleep;
+    progress.source = source ?? null;
+    progress.unanswered++;
+    this.#expect(isUnicast);
+    this.#waitForChunks();
+    if (source === undefined) host.note("not-routed");
+    else host.send(source, requestFrame(this.#wanted(), isUnicast, this.#network.anchorSpace), REQUEST_TOKEN);
+  }
+
+  /**
+   * Some missing chunks, from a random one on. Short lists stay fresh while the node overhears other neighbours, and with
+   * random starts these send different chunks.
+   */
+  #wanted(): readonly number[] {
+    const missing = this.#anchors
+      .missing()
+      .flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
+    const pages = Math.ceil(missing.length / PAGE_CHUNKS);
+    const first = Math.floor(this.#host.random() * pages) * PAGE_CHUNKS;
+    return missing.slice(first, first + PAGE_CHUNKS);
+  }
+
+  /** The parent in the routing tree, whose link is good; if it stays silent, in turn with the others, strongest signal first. */
+  #nextSource(): Address | undefined {
+    const host = this.#host;
+    const { source, unanswered } = this.#progress;
+    const parent = host.nextHopToGateway();
+    if (unanswered < PATIENCE && (source ?? parent) !== undefined) return source ?? parent;
+    const turn = Math.max(0, unanswered - PATIENCE);
+    const signalDbm = (neighbour: Address) => host.signalStrengthDbm?.(neighbour) ?? 0;
+    const others = host.neighbours().filter((neighbour) => neighbour !== parent);
+    if (others.length === 0 || (turn % 2 === 1 && parent !== undefined)) return parent;
+    return others.sort((a, b) => signalDbm(b) - signalDbm(a))[(turn >>> 1) % others.length];
+  }
+
+  #expect(isExpected: boolean): void {
+    if (isExpected !== this.#progress.isExpecting) this.#host.expectAnswer?.(isExpected);
+    this.#progress.isExpecting = isExpected;
+  }
+
+  #hearChunk({ chunk, bytes, isUnicast }: AnchorMessage & { kind: "chunk" }, from: Address): void {
+    if (this.#anchors.isComplete) return;
+    const progress = this.#progress;
+    const isNew = this.#anchors.take(chunk, bytes);
+    progress.hearsBroadcasts ||= !isUnicast;
+    if (this.#anchors.isComplete) {
+      this.#anchors = this.#network.deduplicated(this.#anchors);
+      this.#host.cancelTimer(REQUEST_TIMER);
+      this.#expect(false);
+      this.#solve();
+      return;
+    }
+    const isServed = from === progress.source || from === this.#host.nextHopToGateway();
+    if (isServed) {
+      progress.source = from;
+      progress.unanswered = 0;
+    }
+    // No request while chunks arrive: another node's may cover this one's.
+    if (isServed || isNew) this.#waitForChunks();
+  }
+
+  // Solving, and checking that the solution still holds.
+
+  #solve(): void {
+    const { plan, dialects } = this.#network.settings;
+    this.#progress.isSolving = true;
+    this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), UNAWAITED_WORK);
+    this.#host.work(solvingWork(plan.count, plan.dimensions), SOLVE_WORK);
+  }
+
+  #monitor(): void {
+    const { probeEveryUs } = this.#network.settings;
+    this.#network.noteError(this.#host, this.#solution);
+    if (probeEveryUs !== undefined) this.#host.setTimer(PROBE_TIMER, probeEveryUs);
+  }
+
+  /** Encodes one anchor again and compares it with the stored one. */
+  #probe(): void {
+    const { plan, dialects, residualMax, probeEveryUs } = this.#network.settings;
+    const host = this.#host;
+    const solution = this.#solution;
+    host.work(encodingWork(1, dialects.settings.encoder.work), UNAWAITED_WORK);
+    host.work(translatingWork(1, plan.dimensions), UNAWAITED_WORK);
+    const residual = solution && this.#network.probeResidual(host, solution, this.#anchors);
+    if (residual !== undefined && residual <= residualMax) {
+      if (probeEveryUs !== undefined) host.setTimer(PROBE_TIMER, probeEveryUs);
+      return;
+    }
+    if (residual !== undefined) host.note("drifted", residual);
+    host.note("aligning");
+    this.#solve();
+  }
+
+  // Serving neighbours.
+
+  #hearRequest({ chunks, isUnicast }: AnchorMessage & { kind: "request" }, from: Address): void {
+    if (this.#host.isLeaf === true) return;
+    const { plan } = this.#network.settings;
+    if (!this.#host.isGateway && this.#progress.generation === null) this.#progress.wasAsked = true;
+    else
+      this.#enqueue(
+        isUnicast ? from : EVERYONE,
+        chunks.filter((chunk) => chunk < plan.chunks),
+      );
+  }
+
+  #enqueue(to: Address, chunks: readonly number[]): void {
+    const queues = this.#queues;
+    if (chunks.length === 0 || (queues.size >= REQUESTERS_MAX && to !== EVERYONE && !queues.has(to))) return;
+    const wasIdle = queues.size === 0;
+    // A requester's latest list replaces its earlier one; broadcasts serve the lists of all.
+    queues.set(to, new Set(to === EVERYONE ? [...(queues.get(to) ?? []), ...chunks] : chunks));
+    if (wasIdle) this.#sendSoon(GAP_US);
+  }
+
+  #sendSoon(withinUs: number): void {
+    if (this.#progress.isSending || this.#queues.size === 0) return;
+    this.#host.setTimer(SEND_TIMER, Math.ceil(withinUs * (0.5 + this.#host.random() / 2)));
+  }
+
+  /** One chunk at a time, for each requester in turn. */
+  #sendChunk(): void {
+    const [next] = this.#queues;
+    if (next === undefined || this.#progress.isSending) return;
+    const [to, chunks] = next;
+    const [chunk] = chunks;
+    chunks.delete(chunk);
+    this.#queues.delete(to);
+    if (chunks.size > 0) this.#queues.set(to, chunks);
+    this.#progress.isSending = true;
+    const bytes = chunkBytes(this.#network.settings.plan, this.#anchors.bytes, chunk);
+    const frame = chunkFrame(chunk, bytes, to !== EVERYONE, this.#network.anchorSpace);
+    if (to === EVERYONE) this.#host.broadcast(frame, CHUNK_TOKEN);
+    else this.#host.send(to, frame, CHUNK_TOKEN);
+  }
+}
+
+/** Anchors and rotation are in flash, so a restart costs no traffic. Own choice, as for sessions with the gateway. */
+export function storedOfNeighbour(state: PlainData): NeighbourAlignedState {
+  const { anchors, progress } = state as NeighbourAlignedState;
+  const generation = progress.isSolving ? null : progress.generation;
+  return { protocol: null, anchors, progress: { ...NEW, generation }, queues: [] };
+}

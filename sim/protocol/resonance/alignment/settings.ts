@@ -1,0 +1,220 @@
+/** The alignment part of the Resonance protocol: its settings, and the nodes that they make. */
+import { deriveKey, keyOf } from "../../../base/chance.ts";
+import { describe, type Values } from "../../../base/parameters.ts";
+import type { Protocol } from "../../../host.ts";
+import { type Facts, OVERFLOW_FACT } from "../../mesh/facts.ts";
+import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
+import type { ResonanceNetwork } from "../resonance-node.ts";
+import { isAnchorExchange, streamOf } from "../streams.ts";
+import type { Packing } from "../vector/packing.ts";
+import { AlignmentNetwork } from "./alignment-network.ts";
+import { solvingMemoryBytes } from "./alignment-work.ts";
+import { type AnchorPlan, anchorPlan, planBytes, storedAnchorPlan } from "./anchor-plan.ts";
+import { Dialects } from "./dialect.ts";
+import { GatewayAlignedNode, type GatewayAlignedState, storedOfGateway } from "./gateway-aligned-node.ts";
+import { NeighbourAlignedNode, type NeighbourAlignedState, storedOfNeighbour } from "./neighbour-aligned-node.ts";
+import { isEnvelope } from "./session-envelope.ts";
+
+const US_PER_MS = 1000;
+/**
+ * A healthy residual by the noise of each side: both see the anchors with it (√2), and what is left of noise may be a little
+ * more in one anchor than in the mean of many. Own choice.
+ */
+const HEALTHY_BY_NOISE = 2;
+
+/** In the metrics, a node is aligned when its true cosine error is below this share of the threshold. Own choice. */
+const ERROR_SHARE = 0.1;
+
+/** Of rounding to whole steps, 1/√12 of one, and of clipping at ±4σ. */
+const ROUNDING_NOISE = 0.01;
+const FRAME_BYTES_MIN = 64;
+const FRAME_BYTES_MAX = 1152;
+/** Own choice: 5 IEEE 802.15.4 frames, which leaves 3 of the 8 that Contiki-NG has room for. */
+const UNICAST_FRAME_BYTES = 384;
+
+export const alignmentParameters = describe({
+  with: {
+    type: "choice",
+    doc: "Who solves the Procrustes problem. `neighbour`: each node, by anchors from a neighbour, and all send in one common space. `gateway`: the gateway, for each sensor, and it alone can read events.",
+    options: ["neighbour", "gateway"],
+    default: "neighbour",
+    source: "own choice: it serves every audience, and one broadcast of anchors serves many nodes",
+  },
+  encoders: {
+    type: "integer",
+    doc: "How many different vector spaces the sensors have, beside the gateways' one. Left out: one for each sensor.",
+    minimum: 1,
+    optional: true,
+  },
+  anchors: {
+    type: "integer",
+    doc: "Anchors from which a Procrustes rotation is solved: at least as many as the encoder has dimensions.",
+    minimum: 2,
+    default: 1000,
+    source: "nick-yudin/resonance-protocol, SEP Level 1: 1000 anchors for 384 dimensions",
+  },
+  frame: {
+    type: "quantity",
+    dimension: "size",
+    doc: "The longest V-Frame of anchors, which has to fit an IPv6 packet and a node's queue. Left out: with `neighbour` what fits one frame of the radio, with `gateway` 384 B.",
+    minimum: FRAME_BYTES_MIN,
+    maximum: FRAME_BYTES_MAX,
+    optional: true,
+  },
+  noise: {
+    type: "number",
+    doc: "Noise with which an encoder sees an anchor, by the standard deviation of a component.",
+    minimum: 0,
+    maximum: 1,
+    default: 0.01,
+    source: "own choice: encoders of one architecture, trained apart",
+  },
+  residual: {
+    type: "number",
+    doc: "Residual of the anchors above which two spaces do not fit: 0 is perfect, about 1.4 is chance.",
+    exclusiveMinimum: 0,
+    maximum: 2,
+    default: 0.1,
+    source: "own choice: ten times the noise, and a fourteenth of chance",
+  },
+  probe: {
+    type: "one-of",
+    doc: "How often one anchor is checked again, which shows whether the spaces still fit. With `gateway` it has to be sent.",
+    options: [
+      { type: "choice", doc: "Drift is never noticed.", options: ["off"] },
+      { type: "quantity", dimension: "time", doc: "The time between two.", minimum: 1_000_000 },
+    ],
+    default: "1 h",
+    source: "own choice: one anchor an hour is a fortieth of a set a day",
+  },
+  replaced: {
+    type: "one-of",
+    doc: "When the encoders of all sensors are replaced without notice.",
+    options: [
+      { type: "choice", doc: "They are not replaced.", options: ["never"] },
+      { type: "quantity", dimension: "time", doc: "After so much of the run.", exclusiveMinimum: 0 },
+    ],
+    default: "never",
+    source: "own choice",
+  },
+});
+
+export type AlignmentValues = Values<typeof alignmentParameters>;
+
+function checkReaders(
+  settings: AlignmentValues,
+  resonance: ResonanceNetwork,
+  { audience, gateways }: ProtocolContext,
+): void {
+  if (settings.with === "gateway" && audience !== "sink")
+    throw new ProtocolSettingError(
+      "Sensors are aligned with the gateway alone, and here others listen too.",
+      [],
+      "write alignment: { with: neighbour }, or audience: sink",
+    );
+  if (settings.with === "gateway" && comparesStates(resonance))
+    throw new ProtocolSettingError(
+      "Sensors that are aligned with the gateway alone cannot compare each other's states.",
+      resonance.scope === "mesh" ? ["filter", "scope"] : ["semanticDedup"],
+      "write alignment: { with: neighbour }, or leave this setting out",
+    );
+  if (gateways === 0)
+    throw new ProtocolSettingError(
+      "There is no gateway to align with.",
+      [],
+      "write nodes: { gateways: 1 }, or use resonance without alignment",
+    );
+}
+
+function comparesStates({ scope, dedupDepth }: ResonanceNetwork): boolean {
+  return scope === "mesh" || dedupDepth > 0;
+}
+
+function checkAnchors(settings: AlignmentValues, dimensions: number): void {
+  const { anchors, residual } = settings;
+  // Rounding to signed bytes adds to the noise of one side.
+  const noise = Math.max(settings.noise, settings.with === "neighbour" ? ROUNDING_NOISE : 0);
+  if (anchors < dimensions)
+    throw new ProtocolSettingError(
+      `${anchors} anchors leave directions of ${dimensions} dimensions open.`,
+      ["alignment", "anchors"],
+      `Use ${dimensions} anchors or more, or an encoder of fewer dimensions.`,
+    );
+  if (residual <= HEALTHY_BY_NOISE * noise)
+    throw new ProtocolSettingError(
+      `Noise of ${noise} leaves a residual of about ${Number((Math.sqrt(2) * noise).toPrecision(2))} by itself.`,
+      ["alignment", "residual"],
+      `Use a residual above ${HEALTHY_BY_NOISE * noise}, or less noise.`,
+    );
+}
+
+/** Broadcasts are not acknowledged, and one lost fragment loses the chunk: so chunks for neighbours are not fragmented. */
+function planOf(settings: AlignmentValues, dimensions: number, { datagramFrames }: ProtocolContext): AnchorPlan {
+  if (settings.with === "gateway")
+    return anchorPlan(settings.anchors, dimensions, settings.frame ?? UNICAST_FRAME_BYTES);
+  let frameBytes = FRAME_BYTES_MAX;
+  while (frameBytes > FRAME_BYTES_MIN && (datagramFrames?.(frameBytes) ?? 1) > 1) frameBytes--;
+  return storedAnchorPlan(settings.anchors, dimensions, settings.frame ?? frameBytes);
+}
+
+/**
+ * The nodes of a network whose sensors have embedding spaces of their own.
+ * @throws ProtocolSettingError
+ */
+export function alignedNodes(
+  settings: AlignmentValues,
+  resonance: ResonanceNetwork,
+  packing: Packing,
+  context: ProtocolContext,
+): Pick<Protocol, "create" | "restore" | "storedOf" | "isSetUp"> {
+  const { encoder, threshold } = resonance;
+  const { frame, noise, residual, probe, replaced, encoders } = settings;
+  const { audience, isAudienceMember } = context;
+  checkReaders(settings, resonance, context);
+  checkAnchors(settings, encoder.dimensions);
+  const networkKey = deriveKey(context.networkKey ?? keyOf("alignment", "encoder"), "alignment");
+  const network = new AlignmentNetwork({
+    plan: planOf(settings, encoder.dimensions, context),
+    probePlan: anchorPlan(1, encoder.dimensions, frame ?? UNICAST_FRAME_BYTES),
+    dialects: new Dialects({ encoder, networkKey, noise, encoders, isGatewayUnrotated: settings.with === "neighbour" }),
+    residualMax: residual,
+    probeEveryUs: probe === "off" ? undefined : probe,
+    replacedAtUs: replaced === "never" ? undefined : context.epochMs * US_PER_MS + replaced,
+    errorMax: ERROR_SHARE * threshold,
+    packing,
+    reads: (node) => comparesStates(resonance) || (audience !== "sink" && (isAudienceMember?.(node) ?? true)),
+  });
+  if (settings.with === "gateway")
+    return {
+      isSetUp: isEnvelope,
+      storedOf: storedOfGateway,
+      create: (host) => new GatewayAlignedNode(host, resonance, network),
+      restore: (host, state) => new GatewayAlignedNode(host, resonance, network, state as GatewayAlignedState),
+    };
+  return {
+    isSetUp: (datagram) => isAnchorExchange(streamOf(datagram)),
+    storedOf: storedOfNeighbour,
+    create: (host) => new NeighbourAlignedNode(host, resonance, network),
+    restore: (host, state) => new NeighbourAlignedNode(host, resonance, network, state as NeighbourAlignedState),
+  };
+}
+
+/** What an alignment costs, for the reader of a result. */
+export function alignmentNotes(settings: AlignmentValues, dimensions: number, context: ProtocolContext): string[] {
+  const plan = planOf(settings, dimensions, context);
+  const set = `${plan.count} anchors of ${dimensions} dimensions travel in ${plan.chunks} frames of ${planBytes(plan)} bytes together`;
+  if (settings.with === "gateway") return [`A sensor's ${set}, before the gateway can read its events.`];
+  return [
+    `The gateways' ${set}, from neighbour to neighbour. Each node keeps them in flash and needs ${solvingMemoryBytes(dimensions)} bytes of RAM to solve; neither is checked against the board.`,
+  ];
+}
+
+export const ALIGNMENT_FACTS = {
+  ...OVERFLOW_FACT,
+  agreed: "a handshake came to an agreement",
+  aligned: "a node's embedding space is aligned with the network's",
+  aligning: "a node set out to align its embedding space with the network's",
+  "alignment-error": "the true error of a node's alignment changed",
+  drifted: "a node found that its space no longer fits",
+  "not-aligned": "an event could not be read, because its sender or its receiver was not aligned yet",
+} as const satisfies Facts;

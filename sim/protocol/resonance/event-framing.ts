@@ -1,0 +1,66 @@
+/** How a semantic event is put on the wire: as the bare protobuf message, or as the one I8 slice of a Think V-Frame. */
+import { EventError } from "../mesh/event-error.ts";
+import { FrameMemo } from "../mesh/frame-memo.ts";
+import type { MessageCodec } from "../mesh/message.ts";
+import { forwardedCopy, lookAtEvent, type SemanticEvent } from "./semantic-event.ts";
+import { STREAM } from "./streams.ts";
+import { decodeFrame } from "./vframe/decode.ts";
+import { encodeFrame } from "./vframe/encode.ts";
+import { FrameError } from "./vframe/frame-error.ts";
+import { DTYPE, MODALITY, TYPE } from "./vframe/layout.ts";
+import { think } from "./vframe/message.ts";
+import { byteSlice } from "./vframe/tensor.ts";
+
+/** An event as received. */
+export interface FramedEvent extends SemanticEvent {
+  /** The embedding space that its V-Frame names; absent where it came bare. */
+  readonly spaceHash32?: number;
+}
+
+/** Events as bytes, for their origin and for relays. */
+export interface EventFraming extends MessageCodec<FramedEvent> {
+  /** The bytes to send for an encoded event whose vector is in this space. */
+  wrap(event: Uint8Array, spaceHash32: number): Uint8Array;
+}
+
+const protobuf: EventFraming = {
+  decode(frame) {
+    const answer = lookAtEvent(frame);
+    return answer instanceof EventError ? undefined : answer;
+  },
+  forwardedCopy,
+  wrap: (event) => event,
+};
+
+/** The event has its own identity, so the frame's sequence number stays 0. */
+function wrap(event: Uint8Array, spaceHash32: number): Uint8Array {
+  const header = { streamId: STREAM.events, frameSeq: 0n, spaceHash32, modality: MODALITY.mixed };
+  return encodeFrame({ ...think(byteSlice(event)), ...header });
+}
+
+/** With the copy to forward, which all who received the same frame share. */
+type Unwrapped = FramedEvent & { readonly bare: SemanticEvent; copy?: Uint8Array };
+
+/** @throws FrameError */
+function unwrap(bytes: Uint8Array): Unwrapped {
+  const { type, streamId, slices, spaceHash32 } = decodeFrame(bytes);
+  const isEvent =
+    type === TYPE.think && streamId === STREAM.events && slices.length === 1 && slices[0].dtype === DTYPE.i8;
+  const bare = isEvent ? protobuf.decode(slices[0].payload) : undefined;
+  if (bare === undefined) throw new FrameError("bad-message", { found: "another frame", expected: "a semantic event" });
+  return { ...bare, spaceHash32, bare };
+}
+
+const memo = new FrameMemo(unwrap, FrameError);
+
+const vFrame: EventFraming = {
+  decode: (frame) => memo.messageIn(frame),
+  forwardedCopy(event: Unwrapped) {
+    event.copy ??= wrap(forwardedCopy(event.bare), event.spaceHash32!);
+    return event.copy;
+  },
+  wrap,
+};
+
+/** The framings that a scenario can name. */
+export const framings = { protobuf, "v-frame": vFrame } as const;

@@ -1,0 +1,25 @@
+/** A node that adds one part of the stack to another node, and hands on every reaction that is not its own. */
+import type { Address, ProtocolNode, SampleBlock, SendOutcome } from "../../host.ts";
+import type { Comparing, Comparison } from "../mesh/comparing.ts";
+import { FrameNode } from "../mesh/frame-node.ts";
+
+export abstract class NodeLayer<Inner extends ProtocolNode = ProtocolNode> extends FrameNode {
+  protected abstract readonly inner: Inner;
+
+  override scanSamples(block: SampleBlock, from: number, to: number): number {
+    return this.inner.scanSamples(block, from, to);
+  }
+  override onSample(block: SampleBlock, index: number, takenAtUs: number): void {
+    this.inner.onSample(block, index, takenAtUs);
+  }
+  override onSendOutcome(token: number, outcome: SendOutcome): void {
+    this.inner.onSendOutcome(token, outcome);
+  }
+  override onWorkDone(token: number): void {
+    this.inner.onWorkDone(token);
+  }
+  compare(value: number, label: number): Comparison | undefined {
+    return (this.inner as Partial<Comparing>).compare?.(value, label);
+  }
+  abstract override onFrame(frame: Uint8Array, from: Address, ageUs?: number): void;
+}

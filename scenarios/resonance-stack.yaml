@@ -20,7 +20,7 @@ protocols:
     threshold: 0.15
     route: flood
     ttl: 3
-    forward: { kind: probabilistic, probability: 0.7 }
+    forward: { kind: probabilistic, probability: 0.4 }
     framing: v-frame
     alignment: { anchors: 192, encoders: 3, with: neighbour }
     phase: { coupling: mean }

@@ -21,7 +21,10 @@ describe("a shipped study", () => {
   it.each(studies)("%s runs, and its page says what it found", (name) => {
     const isWhole = name === "published-claims" || /^(cluster|ternary-model)/.test(name);
     const duration = SHORT[name] ?? (isWhole ? undefined : "5 min");
-    const { protocols } = runShipped(`studies/${name}`, duration === undefined ? [] : [`duration=${duration}`]);
+    const { protocols } = runShipped(`studies/${name}`, [
+      ...(duration === undefined ? [] : [`duration=${duration}`]),
+      ...(name === "ablation" ? ["warmup=1 min", "nodes.count=4"] : []),
+    ]);
     for (const { metrics } of Object.values(protocols))
       expect(metrics.samples || metrics.tokensPerS).toBeGreaterThan(0);
     expect(read("scenarios/studies/README.md")).toContain(`\nnpx resonance sweep scenarios/studies/${name}.yaml\n`);

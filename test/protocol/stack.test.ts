@@ -9,7 +9,7 @@ import { DTYPE, TYPE } from "../../sim/protocol/resonance/vframe/layout.ts";
 import { World } from "../../sim/world.ts";
 import { build } from "../../src/experiment/build/build.ts";
 import { protocolRun } from "../../src/experiment/protocol-run.ts";
-import { runText, scenarioOf } from "../support/scenarios.ts";
+import { runShipped, runText, scenarioOf } from "../support/scenarios.ts";
 
 const BASE = {
   seed: "stack",
@@ -318,6 +318,23 @@ describe("V-Frames as framing", () => {
 });
 
 describe("the whole stack", () => {
+  it.each([
+    ["machine-messages", ["encoder.dimensions=64", "duration=6 h"], 0.7],
+    ["studies/several-quantities", ["encoder.dimensions=96", "duration=2 h"], 0.1],
+  ])("reads the states of %s as nodes with one encoder do", (name, set, threshold) => {
+    const values = (alignment: string) => {
+      const last = new Map<string, number>();
+      const delivered = (_node, origin, _timestampMs, value) => last.set(origin, value);
+      const protocols = `protocols={ resonance: { threshold: ${threshold}, vector: i8, alignment: ${alignment} } }`;
+      runShipped(name, [...set, "nodes.count=2", "sweep=null", protocols], { observers: () => [{ delivered }] });
+      return Object.fromEntries(last);
+    };
+    const shared = values("off");
+    expect(Object.values(shared).filter(Number.isFinite).length).toBe(2);
+    expect(values("{ anchors: 192, with: neighbour }")).toEqual(shared);
+    expect(values("{ anchors: 192, with: gateway }")).toEqual(shared);
+  });
+
   it.each([
     ["wifi", { kind: "wifi" }, "complete"],
     ["lora", { kind: "lora" }, "complete"],

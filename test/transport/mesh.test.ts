@@ -111,22 +111,33 @@ describe("a mesh of real processes", () => {
     expect(real).toEqual(expected);
   });
 
-  it.each([
-    ["neighbour", "flood"],
-    ["gateway", "tree"],
-  ])("runs the whole stack, aligned with the %s, as its simulation does", async (partner, route) => {
-    const alignment = `{ anchors: 16, with: ${partner} }`;
-    const parts = `route: ${route}, vector: i8, framing: v-frame, alignment: ${alignment}, phase: { search: 2 s }`;
-    const text = SCENARIO.replace("duration: 4 s", "duration: 20 s")
-      .replace("every: 250 ms", "every: 2 s")
-      .replace("level-hdc,", "level-hdc, dimensions: 8,")
-      .replace("audience: all", "audience: sink")
-      .replace("heartbeat: 1 s", `heartbeat: 5 s, ${parts}`);
-    const stack = temporary.write(`${partner}.yaml`, text);
+  const stackWith = (parts: string) =>
+    temporary.write(
+      "stack.yaml",
+      SCENARIO.replace("duration: 4 s", "duration: 20 s")
+        .replace("count: 3", "count: 2")
+        .replace("every: 250 ms", "every: 2 s")
+        .replace("level-hdc,", "level-hdc, dimensions: 8,")
+        .replace("audience: all", "audience: sink")
+        .replace("heartbeat: 1 s", `heartbeat: 5 s, framing: v-frame, ${parts}`),
+    );
+
+  it("aligns with neighbours and gossips V-Frames as its simulation does", async () => {
+    const stack = stackWith("route: flood, alignment: { anchors: 16 }");
     const expected = simulated([], stack);
-    expect(expected.facts["node-3"]).toMatchObject({ aligned: 1, "in-step": 1 });
+    expect(expected.facts["node-2"]).toMatchObject({ aligned: 1 });
     expect(expected.heard.length).toBeGreaterThan(3);
     expect(await happened("udp", stack, 20_000_000)).toEqual(expected);
+  });
+
+  // Sockets do not time-stamp beacons, so the guard has to exceed the links' delay, and the simulation differs.
+  it("aligns with the gateway and locks its phases", async () => {
+    const stack = stackWith(
+      "vector: i8, alignment: { anchors: 16, with: gateway }, phase: { search: 2 s, guard: 30 ms }",
+    );
+    const { facts, heard } = await happened("udp", stack, 20_000_000);
+    expect(facts["node-2"]).toMatchObject({ aligned: 1, "in-step": 1 });
+    expect(heard.length).toBeGreaterThan(3);
   });
 
   it("holds sessions, seals states and hands them on as its simulation does, to the byte", async () => {

@@ -148,6 +148,7 @@ export function networkOf(settings: Settings, context: ProtocolContext): Resonan
     // Two comparisons are nothing beside encoding, and their work is not booked.
     pace: paceOf(context, "changes"),
     encoder,
+    // Bare events name no space.
     vectors: new StateVectors(encoder, packing, settings.framing === "v-frame" ? spaceOf(encoder, vector) : 0),
     framing: framings[settings.framing],
     identities: new IdentityNumbers(),

@@ -21,7 +21,8 @@ import { CommonSpaceVectors } from "./common-space-vectors.ts";
 const REQUEST_TIMER = 11;
 const SEND_TIMER = 12;
 const PROBE_TIMER = 13;
-const SOLVE_WORK = 11;
+const ENCODE_WORK = 11;
+const SOLVE_WORK = 12;
 const CHUNK_TOKEN = 11;
 const REQUEST_TOKEN = 12;
 /** In place of a requester's address. */
@@ -155,6 +156,8 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   }
 
   override onWorkDone(token: number): void {
+    const { plan } = this.#network.settings;
+    if (token === ENCODE_WORK) this.#host.work(solvingWork(plan.count, plan.dimensions), SOLVE_WORK);
     if (token !== SOLVE_WORK || !this.#progress.isSolving) return;
     this.#progress.isSolving = false;
     this.#progress.generation = this.#network.generationOf(this.#host);
@@ -263,8 +266,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   #solve(): void {
     const { plan, dialects } = this.#network.settings;
     this.#progress.isSolving = true;
-    this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), UNAWAITED_WORK);
-    this.#host.work(solvingWork(plan.count, plan.dimensions), SOLVE_WORK);
+    this.#host.work(encodingWork(plan.count, dialects.settings.encoder.work), ENCODE_WORK);
   }
 
   #monitor(): void {

@@ -157,6 +157,15 @@ describe("the start-up", () => {
     expect(warnings(started(5, false), 90 * S)).toBe(1);
   });
 
+  it("costs in a run what a warm-up of its length does", () => {
+    const metricsOf = (...set: string[]) => runText(ALIGNED, ["duration=4 min", ...set]).protocols["resonance-aligned"].metrics;
+    const { startupS, alignTimeS, startupBytes, startupEnergyJ } = metricsOf();
+    expect(startupS).toBe(alignTimeS);
+    const { warmupBytes, warmupEnergyJ } = metricsOf(`warmup=${Math.round(startupS! * S)} us`);
+    expect(startupBytes! / warmupBytes!).toBeCloseTo(1, 2);
+    expect(startupEnergyJ! / warmupEnergyJ!).toBeCloseTo(1, 2);
+  });
+
   it("is warned of in a short run of a protocol that aligns, and not of one that does not", () => {
     const about = (text: string, name: string) =>
       runText(text, ["duration=4 min"]).warnings.filter((one) => one.startsWith(`${name}: the start-up dominates`));

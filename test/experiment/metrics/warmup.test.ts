@@ -135,6 +135,7 @@ describe("the start-up", () => {
     const [alignment, coherence] = [new AlignmentRecord(1, new Set()), new CoherenceRecord(1)];
     let nowS = 0;
     const startup = new StartupRecord(alignment, coherence, () => ({ bytes: nowS + extra, energyJ: nowS + extra }));
+    alignment.booted(0);
     const noting = [alignment, startup];
     for (const one of noting) one.noted(0, "aligning", 0);
     nowS = 10;
@@ -158,7 +159,8 @@ describe("the start-up", () => {
   });
 
   it("costs in a run what a warm-up of its length does", () => {
-    const metricsOf = (...set: string[]) => runText(ALIGNED, ["duration=4 min", ...set]).protocols["resonance-aligned"].metrics;
+    const metricsOf = (...set: string[]) =>
+      runText(ALIGNED, ["duration=4 min", ...set]).protocols["resonance-aligned"].metrics;
     const { startupS, alignTimeS, startupBytes, startupEnergyJ } = metricsOf();
     expect(startupS).toBe(alignTimeS);
     const { warmupBytes, warmupEnergyJ } = metricsOf(`warmup=${Math.round(startupS! * S)} us`);

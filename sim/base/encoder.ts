@@ -18,6 +18,8 @@ export interface Encoder {
   readonly range?: readonly [number, number];
   /** Of texts: the only language that it knows; left out: nobody says that it is one. */
   readonly language?: string | undefined;
+  /** Of a neural encoder: the TensorFlow.js back end that computed its vectors. */
+  readonly backend?: string | undefined;
   /** Whether it looks at the ground truth, as no node in the field can. */
   readonly readsTruth?: boolean;
   /** What encoding one sample and comparing it with the last one costs. */

@@ -10,6 +10,7 @@ import { capabilitiesOf } from "../../sim/protocol/resonance/latent/session.ts";
 import { packings } from "../../sim/protocol/resonance/vector/catalogue.ts";
 import { spaceHash32 } from "../../sim/protocol/resonance/vframe/space-hash.ts";
 import { mediumOf } from "../../sim/radio/media.ts";
+import { withAccelerator } from "../../sim/world-for.ts";
 import type { NodeSpec } from "../../sim/world-spec.ts";
 import { type Built, build } from "../experiment/build/build.ts";
 import type { BuiltProtocol } from "../experiment/build/protocol.ts";
@@ -63,8 +64,7 @@ export function plannedNode(
   const built = builtOf(request, scenario, opened.text);
   const { world } = built;
   const { medium } = world;
-  if (medium.kind !== "links")
-    throw wrongInput("Sockets are links: the scenario needs a topology instead of placement and radio.");
+  if (medium.kind !== "links") throw wrongInput("Sockets are links: the scenario needs a topology without a radio.");
   const address = world.nodes.findIndex((node) => node.name === name);
   const names = world.nodes.map((node) => node.name);
   if (address < 0) throw wrongInput(`The scenario has no node ${name}. Its nodes are ${shortened(names)}.`);
@@ -77,7 +77,7 @@ export function plannedNode(
     throw wrongInput(
       `${one.name} needs the network server behind its gateways, which real sockets do not have. Simulate it, or name another protocol with --protocol.`,
     );
-  const spec = world.nodes[address];
+  const spec = withAccelerator(world.nodes, one.protocol.acceleratorOn)[address];
   const processor = processorFor(one.protocol.sampleWork, spec);
   return {
     plan: { ...planOf(built, medium, address, one, scenario), random: randomOf(chance, world.seed, spec) },
@@ -136,6 +136,8 @@ function outletOf({ name, encoder: built }: BuiltProtocol, settings: Settings): 
   const encoder = own.encoder ?? settings.encoder;
   if (own.kind === "latent-stream" && own.transport === "udp" && own.precision === "f16" && !own.seal && !own.compress)
     return { kind: "frames", space: capabilitiesOf(own.dimensions, false, false) };
+  // Published programs know neither V-Frames around events nor other embedding spaces.
+  if (own.kind === "resonance" && (own.framing !== "protobuf" || own.alignment !== "off")) return undefined;
   if (own.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
   const { dimensions } = built.encoder;
   const packing = packings[own.vector];

@@ -149,6 +149,7 @@ export function* protocolRun(
     result: {
       kind: one.kind,
       readsTruth: one.encoder?.encoder.readsTruth ?? false,
+      ...(one.encoder?.encoder.backend && { encoderBackend: one.encoder.encoder.backend }),
       digest: world.digest.total(),
       metrics: {
         ...seenMetrics(world, record, members),

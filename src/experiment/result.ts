@@ -56,7 +56,9 @@ export interface ProtocolResult {
   readonly kind: string;
   /** Whether it looks at the ground truth, which no node in the field can: it repeats a published figure, no more. */
   readonly readsTruth: boolean;
-  /** Digest over what can be observed, 16 hexadecimal digits: equal on every machine. */
+  /** The back end that computed the vectors, `wasm` or `native`; left out unless the protocol uses a neural encoder. */
+  readonly encoderBackend?: string;
+  /** Digest over what can be observed, 16 hexadecimal digits: equal on every machine, unless `encoderBackend` is `native`. */
   readonly digest: string;
   readonly metrics: Metrics;
   /**

@@ -27,15 +27,17 @@ export function brokenRun(
   const { world } = buildWorld(opened.scenario, opened.text);
   const loss = relayLoss(world);
   const gateways = gatewaysIn(world);
-  const { arms, durationS, nodes } = studyOfRun(result);
-  const struck = commonFaults(durationS, { gateways, hasRelays: loss.relays > 0 }).map(({ name, strikes, faults }) => {
-    const run = scenarioRun({ ...request, set: [...request.set, withFaults(opened, faults)] });
-    return { name, strikes, arms: studyOfRun(simulate(run)).arms };
-  });
+  const { arms, durationS, warmupS = 0, nodes } = studyOfRun(result);
+  const struck = commonFaults(durationS, { gateways, hasRelays: loss.relays > 0 }, warmupS).map(
+    ({ name, strikes, faults }) => {
+      const run = scenarioRun({ ...request, set: [...request.set, withFaults(opened, faults)] });
+      return { name, strikes, arms: studyOfRun(simulate(run)).arms };
+    },
+  );
   const names = namedProtocols(arms);
   const protocols = arms.map((arm): HarmedProtocol => {
     const harms = struck.map(({ name, strikes, arms }) => {
-      return [name, harmOf(arms.find(({ id }) => id === arm.id)!, arm, { strikes, durationS })];
+      return [name, harmOf(arms.find(({ id }) => id === arm.id)!, arm, { strikes, durationS: durationS - warmupS })];
     });
     return { id: arm.id, label: names.get(arm.protocol)!.name, harms: Object.fromEntries(harms) };
   });

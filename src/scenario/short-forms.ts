@@ -53,7 +53,10 @@ export function writeOut(root: Open): void {
   // Where nothing is measured there is nothing to hear, and no gateway is needed.
   if (audience === undefined || audience === null) root.audience = root.sensor === undefined ? { who: "all" } : {};
   if (typeof audience === "string" || typeof audience === "number") root.audience = { who: audience };
-  if (isSettings(topology) && isSettings(topology.link)) writeOutLoss(topology.link);
+  if (isSettings(topology) && isSettings(topology.link)) {
+    writeOutLoss(topology.link);
+    if (topology.link.loss !== undefined) (topology.link as Open).kind ??= "lossy";
+  }
   if (isSettings(root.channel)) writeOutLoss(root.channel);
   if (root.expect !== undefined) root.expect = writtenOutExpect(root.expect);
   writeOutGateways(root);

@@ -69,6 +69,7 @@ it("runs a scenario, and replays it on the same back end", () => {
     command("run-cache", "run", scenario, "--backend", "native", "--out", out, "--json"),
   );
   expect(protocols.resonance.metrics.transmissions).toBe(3);
+  expect(protocols.resonance.encoderBackend).toBe("native");
   expect(parse(readFileSync(join(out, RESOLVED_FILE), "utf8")).encoder.backend).toBe("native");
   command("replay-cache", "replay", out, "--verify");
   for (const cache of ["run-cache", "replay-cache"])

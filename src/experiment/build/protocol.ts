@@ -84,7 +84,9 @@ export function buildProtocol(
     besideMesh(built, protocol),
     aboutMessages(name, protocol, built),
     ...(accelerator === undefined ? [] : [aboutAccelerator(accelerator.kind, protocol.sampleWork)]),
-    ...(used === undefined || texts === undefined ? [] : [aboutLanguage(used.encoder, texts)]),
+    ...(used === undefined || texts === undefined
+      ? []
+      : [aboutLanguage(used.encoder, texts), aboutBackend(used.encoder)]),
   ];
   return {
     name,
@@ -129,6 +131,16 @@ function encoderOf(
 ): Encoder | undefined {
   if (settings === undefined) return undefined;
   return building(path, () => knownCatalogues.encoders[settings.kind].build(settings as never, encoding));
+}
+
+/** Names the back end of a neural encoder, and warns where its results depend on the machine. */
+function aboutBackend({ backend }: Encoder): Pick<BuiltProtocol, "notes" | "warnings"> {
+  const warning =
+    "The encoder uses the native back end, whose last bits differ between machines; digests may differ too.";
+  return {
+    notes: backend === undefined ? [] : [`The encoder's back end is ${backend}.`],
+    warnings: backend === "native" ? [warning] : [],
+  };
 }
 
 /** Letters that no English word has but by loan: one text in so many with them is no accident. Own choice. */

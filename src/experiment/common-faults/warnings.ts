@@ -31,7 +31,7 @@ export function silentLogWarnings(
  * That lives are projected as if a run's faults came back; nothing where none passes, none is at a time that the scenario names (what
  * comes by chance comes as often as it should), or links cost no energy.
  */
-export function lifeWarnings({ faults = [], topology, warmup = 0 }: Settings, durationUs: number): readonly string[] {
+export function lifeWarnings({ faults = [], radio, warmup = 0 }: Settings, durationUs: number): readonly string[] {
   const passes = faults.some(
     (one) =>
       one.at !== undefined &&
@@ -39,7 +39,7 @@ export function lifeWarnings({ faults = [], topology, warmup = 0 }: Settings, du
       one.for !== undefined &&
       (typeof one.at !== "number" || one.at + one.for > warmup),
   );
-  if (!passes || topology !== undefined) return [];
+  if (!passes || radio.kind === "link") return [];
   const every = printQuantity("time", durationUs - warmup);
   return [
     `Battery lives assume that the faults of this run come back every ${every}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`,

@@ -22,6 +22,8 @@ export interface EncoderResult {
   /** Encoder and form: "use-lite, binary". */
   readonly name: string;
   readonly encoder: string;
+  /** `wasm` or `native`; left out unless the encoder is neural. */
+  readonly backend?: string;
   readonly packing: string;
   readonly dimensions: number;
   /** Of a vector in a message. */

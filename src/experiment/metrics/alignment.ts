@@ -20,6 +20,9 @@ export class AlignmentRecord implements Observer {
   private readonly gateways: ReadonlySet<number>;
   private aligned = 0;
   private alive = 0;
+  /** Nodes that have yet to boot: the network is not aligned without them. */
+  private unbooted: number;
+  private readonly hasBooted: Uint8Array;
 
   /** @param gateways they define the common space, and are not counted */
   constructor(nodes: number, gateways: ReadonlySet<number>) {
@@ -27,6 +30,8 @@ export class AlignmentRecord implements Observer {
     this.isAligned = new Uint8Array(nodes);
     this.isUp = new Uint8Array(nodes);
     this.gateways = gateways;
+    this.unbooted = nodes - gateways.size;
+    this.hasBooted = new Uint8Array(nodes);
   }
 
   noted(node: number, fact: Fact, atUs: number, error?: number, limit?: number): void {
@@ -35,7 +40,8 @@ export class AlignmentRecord implements Observer {
       this.set(node, Number.NaN, false);
     } else if (fact === "alignment-error") {
       this.set(node, error!, error! < limit!);
-      if (Number.isNaN(this.alignedUs) && this.aligned >= ALIGNED_SHARE * this.alive) this.alignedUs = atUs;
+      if (Number.isNaN(this.alignedUs) && this.aligned >= ALIGNED_SHARE * (this.alive + this.unbooted))
+        this.alignedUs = atUs;
     }
   }
 
@@ -50,6 +56,8 @@ export class AlignmentRecord implements Observer {
     if (this.gateways.has(node) || this.isUp[node] === 1) return;
     this.isUp[node] = 1;
     this.alive++;
+    this.unbooted -= 1 - this.hasBooted[node];
+    this.hasBooted[node] = 1;
   }
 
   /** {@link alignedUs} in seconds, or `null`. */

@@ -186,7 +186,7 @@ const links = {
   from: { type: "text", doc: "A node's name." },
   to: { type: "text", doc: "A neighbour's name." },
   isRoute: { type: "boolean", doc: "Whether the routing tree uses it." },
-  rssiDbm: { type: "number", doc: "Mean received power; undefined over a topology.", unit: "dBm", isOptional: true },
+  rssiDbm: { type: "number", doc: "Mean received power; undefined without a radio.", unit: "dBm", isOptional: true },
 } as const satisfies Columns;
 
 /** Per protocol and cause: frames that did not arrive. */

@@ -28,7 +28,7 @@ const WORLDS_MAX = 3;
 export async function brokenIn(judged: Judged, simulated: number, runs: Rounds): Promise<FaultsTold | undefined> {
   const { question, study, taken } = judged;
   const gateways = Number((question.world.nodes as FreeSettings).gateways ?? 1);
-  const faults = commonFaults(study.durationS, { gateways, hasRelays: question.relays !== 0 });
+  const faults = commonFaults(study.durationS, { gateways, hasRelays: question.relays !== 0 }, study.warmupS);
   const protocols = tabled(judged).toSorted((a, b) => Number(b === taken) - Number(a === taken));
   const { worlds, pairs } = affordableOf(protocols, faults, Math.floor(SHARE * simulated));
   const seeds = study.seeds.slice(0, worlds);

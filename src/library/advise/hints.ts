@@ -85,9 +85,14 @@ function aboutAlarms({ question, best, adviceFor, isFirstLook }: Advised): reado
 }
 
 /** Why nothing is known of what happens if something breaks, a sentence; interim answers say themselves what they lack. */
-export function withoutFaults({ broken, missing, isOnTheWay, study: { durationS } }: Advised): readonly string[] {
+export function withoutFaults({
+  broken,
+  missing,
+  isOnTheWay,
+  study: { durationS, warmupS },
+}: Advised): readonly string[] {
   if (missing !== undefined || isOnTheWay || (broken !== undefined && faultSentences(broken).length > 0)) return [];
-  const isLong = commonFaults(durationS, { gateways: 1, hasRelays: false }).length > 0;
+  const isLong = commonFaults(durationS, { gateways: 1, hasRelays: false }, warmupS).length > 0;
   return [
     isLong
       ? `Faults: ${broken === undefined ? "no time was left to simulate any" : "none was simulated"}. \`resonance sweep scenario.yaml --faults\` does it.`

@@ -22,9 +22,10 @@ describe.skipIf(!isInstalled("@energetic-ai/core"))("a network named in a scenar
   it("decides what is sent, and is another one where its weights are others", () => {
     writeNetwork(folder);
     const loaded = loadScenario(scenario);
-    const { transmissions } = run(loaded).result.protocols.resonance!.metrics;
+    const { metrics, encoderBackend } = run(loaded).result.protocols.resonance!;
+    expect(encoderBackend).toBe("wasm");
     // "hot", "cold", "hot": the mean of both is nearer than θ.
-    expect(transmissions).toBe(3);
+    expect(metrics.transmissions).toBe(3);
     const hash = () => loadScenario(scenario).files.find(({ written }) => written === "model.json")!.sha256;
     const before = hash();
     appendFileSync(join(folder, "vocab.json"), "\n");

@@ -127,6 +127,8 @@ export interface ToldProtocols {
   readonly hearsAfterSending?: boolean;
   readonly lorawanFrameBytes?: () => number;
   readonly forgetsConnections?: boolean;
+  readonly missesDatagrams?: boolean;
+  readonly hasUnsteeredChecks?: boolean;
 }
 
 /** A setting that favours some protocols. */

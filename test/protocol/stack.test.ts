@@ -318,6 +318,23 @@ describe("V-Frames as framing", () => {
 });
 
 describe("the whole stack", () => {
+  it("warns where the radio defeats a part", () => {
+    const warnings = (resonance: object, changes: object) =>
+      build(scenarioOf(textOf(resonance, changes)), () => "").protocols[0].warnings.length;
+    const wifi = (sleep: string) => ({
+      topology: "complete",
+      nodes: { count: 3, board: "esp32" },
+      radio: { kind: "wifi", sleep },
+    });
+    expect([LPL, "ieee802154"].map((radio) => warnings(ALL_PARTS, { radio }))).toEqual([0, 1]);
+    expect(["off", "light", "deep"].map((sleep) => warnings(ALL_PARTS, wifi(sleep)))).toEqual([0, 1, 1]);
+    expect(warnings({ threshold: 0.15 }, wifi("deep"))).toBe(0);
+  });
+
+  it("counts nodes as aligned without a filter too", () => {
+    expect(resultOf({ threshold: 0, alignment: ALIGNMENT }, { duration: "2 min" }).metrics.alignedShare).toBe(1);
+  });
+
   it.each([
     ["machine-messages", ["encoder.dimensions=64", "duration=6 h"], 0.7],
     ["studies/several-quantities", ["encoder.dimensions=96", "duration=2 h"], 0.1],
@@ -336,7 +353,7 @@ describe("the whole stack", () => {
   });
 
   it.each([
-    ["wifi", { kind: "wifi" }, "complete"],
+    ["wifi", { kind: "wifi", sleep: "off" }, "complete"],
     ["lora", { kind: "lora" }, "complete"],
     ["csl", { kind: "ieee802154", listening: "always-on", leaves: "csl" }, "complete"],
   ])("aligns and delivers over %s", (_, radio, topology) => {

@@ -89,7 +89,7 @@ describe("the table", () => {
     const section = table.slice(table.indexOf("Set-up: joins, handshakes, anchors and probes"));
     expect(cells(section, "bytes on air")).toEqual(["30,000", "n/a", "0"]);
     expect(cells(section, "share of all bytes, %")).toEqual(["25.00", "0"]);
-    expect(cells(section, "aligned after max, s")).toEqual(["30.00", "n/a", "n/a"]);
+    expect(cells(section, "a node took, max, s")).toEqual(["30.00", "n/a", "n/a"]);
     expect(section).not.toContain("residual max");
   });
 

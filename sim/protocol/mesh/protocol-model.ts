@@ -40,6 +40,10 @@ export interface ProtocolContext extends Symbols {
   readonly hearsAfterSending?: boolean;
   /** Whether nodes lose their connections as they sleep. */
   readonly forgetsConnections?: boolean;
+  /** Whether nodes sleep through datagrams that they do not expect, and nobody holds these for them. */
+  readonly missesDatagrams?: boolean;
+  /** Whether some radios check the channel at times that a protocol cannot steer. */
+  readonly hasUnsteeredChecks?: boolean;
   /** What computes in the nodes, in their order. Left out where that is not known. */
   readonly machines?: () => readonly Machine[];
   /** How many nodes there are, gateways included, for sentences only. Left out where that is not known. */

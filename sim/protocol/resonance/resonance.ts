@@ -208,8 +208,21 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
 }
 
 function warnings(settings: Settings, context: ProtocolContext): string[] {
-  const replaced = `with \`alignment.with: gateway\`, vectors are sent rotated, which ${settings.vector} cannot carry, so i8 is used. Write \`vector: i8\`, f16 or float32.`;
-  return [...routeWarnings(settings, context), ...(packingOf(settings) === settings.vector ? [] : [replaced])];
+  const { alignment, phase, vector } = settings;
+  const found = routeWarnings(settings, context);
+  if (packingOf(settings) !== vector)
+    found.push(
+      `with \`alignment.with: gateway\`, vectors are sent rotated, which ${vector} cannot carry, so i8 is used. Write \`vector: i8\`, f16 or float32.`,
+    );
+  if (phase !== "off" && context.hasUnsteeredChecks === true)
+    found.push(
+      "phase locking costs beacons and shortens no strobe, because the radios' channel checks do not follow it. Write `radio.listening.phase: steered`.",
+    );
+  if ((alignment !== "off" || phase !== "off") && context.missesDatagrams === true)
+    found.push(
+      "sleeping nodes miss anchors and beacons, so alignment and phase locking may never finish. Write `radio.sleep: off`.",
+    );
+  return found;
 }
 
 /** What a node that filters by meaning notes. */

@@ -57,6 +57,9 @@ export const ieee802154 = defineRadio({
     leaves: sleeping(leaves),
   }),
   plan: planIeee802154,
+  toldProtocols: ({ listening }) => ({
+    hasUnsteeredChecks: listening.some((policy) => policy.kind === "lpl" && policy.phase !== "steered"),
+  }),
   medium: ieee802154Medium,
   carriesStreams: true,
   decisive,

@@ -24,7 +24,7 @@ export const wifi = defineRadio({
   medium: wifiMedium,
   carriesStreams: true,
   bootsForSamples: ({ sleep }) => sleep === "deep",
-  toldProtocols: ({ sleep }) => ({ forgetsConnections: sleep === "deep" }),
+  toldProtocols: ({ sleep }) => ({ forgetsConnections: sleep === "deep", missesDatagrams: sleep !== "off" }),
   decisive: [
     {
       path: "radio.sleep",

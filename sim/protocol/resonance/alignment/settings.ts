@@ -24,6 +24,8 @@ const HEALTHY_BY_NOISE = 2;
 
 /** In the metrics, a node is aligned when its true cosine error is below this share of the threshold. Own choice. */
 const ERROR_SHARE = 0.1;
+/** In place of a threshold of 0, which no error is below. Own choice: half a level of 96 dimensions. */
+const NO_FILTER_THRESHOLD = 0.01;
 
 /** Of rounding to whole steps, 1/√12 of one, and of clipping at ±4σ. */
 const ROUNDING_NOISE = 0.01;
@@ -180,7 +182,7 @@ export function alignedNodes(
     residualMax: residual,
     probeEveryUs: probe === "off" ? undefined : probe,
     replacedAtUs: replaced === "never" ? undefined : context.epochMs * US_PER_MS + replaced,
-    errorMax: ERROR_SHARE * threshold,
+    errorMax: ERROR_SHARE * (threshold || NO_FILTER_THRESHOLD),
     packing,
     reads: (node) => comparesStates(resonance) || (audience !== "sink" && (isAudienceMember?.(node) ?? true)),
   });

@@ -23,8 +23,8 @@ export const SET_UP = {
     doc: "where encoders differ: from a node's first step towards alignment until it learns that it is aligned; `null` elsewhere, as the next",
     of: ({ alignmentS }) => alignmentS.quantiles(),
     rows: [
-      { at: "p50", label: "aligned after median", as: "number" },
-      { at: "max", label: "aligned after max", as: "number" },
+      { at: "p50", label: "a node took, median", as: "number" },
+      { at: "max", label: "a node took, max", as: "number" },
     ],
   },
   alignmentResidual: {

@@ -67,7 +67,7 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
     "Routers and bases of Meshtastic use up no hop of what a favourite among them has passed on before (`favourites`).",
     "MeshCore's nodes at which people write have Bluetooth on for their phones, which takes more where that was measured.",
   ],
-  "0.5.0": ["`topology.link.loss` applies to radios over a topology from a file, where it was ignored."],
+  "0.5.0": ["Link loss (`topology.link.loss`) applies to radios over a topology from a file too."],
 };
 
 const order = new Intl.Collator("en", { numeric: true });

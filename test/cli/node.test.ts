@@ -146,7 +146,7 @@ describe("a node's plan", () => {
     [
       "a radio",
       () => planned("node-1", undefined, temporary.write("radio.yaml", RADIO)),
-      "needs a topology instead of placement and radio",
+      "needs a topology without a radio",
     ],
   ])("is refused in a sentence: %s", (_what, act, sentence) => {
     expect(sentences(act)).toContain(sentence);

@@ -4,6 +4,8 @@ import { printable } from "../text.ts";
 /** A kind of protocol for readers who have not seen a scenario. */
 interface KindWords {
   readonly name: string;
+  /** For a row of a table, where that is shorter. */
+  readonly label?: string;
   /** What it does, as a sentence. */
   readonly meaning: string;
   /** Position in the themes' colours of protocols. */
@@ -15,7 +17,8 @@ interface KindWords {
 const KINDS: { readonly [kind: string]: KindWords } = {
   mqtt: { name: "MQTT", meaning: "Every reading is published to a broker at the gateway.", colour: 0 },
   "mqtt-deadband": {
-    name: "MQTT on change",
+    name: "MQTT with deadband",
+    label: "MQTT, deadband",
     meaning: "MQTT, but a reading is published only when it differs enough from the last one.",
     colour: 5,
   },
@@ -45,9 +48,10 @@ const KINDS: { readonly [kind: string]: KindWords } = {
     meaning: "Short advertisements, which every relay that has not heard them before passes on.",
     colour: 5,
   },
-  "send-all": { name: "Plain messages", meaning: "Every reading travels in a few bytes, without MQTT.", colour: 6 },
+  "send-all": { name: "Raw UDP", meaning: "Every reading travels in a few bytes, without MQTT.", colour: 6 },
   deadband: {
-    name: "Plain messages on change",
+    name: "Raw UDP with deadband",
+    label: "Raw UDP, deadband",
     meaning: "A reading travels in a few bytes, without MQTT, and only when it differs enough from the last one.",
     colour: 2,
   },
@@ -67,8 +71,8 @@ const KINDS: { readonly [kind: string]: KindWords } = {
     colour: 3,
   },
   "resonance-por": {
-    name: "Resonance in step",
-    meaning: "Resonance whose nodes keep in step by beacons, so that they wake when a neighbour sends.",
+    name: "Resonance with PoR",
+    meaning: "Resonance whose nodes are phase-locked by beacons, so that they wake when a neighbour sends.",
     colour: 4,
   },
   "latent-stream": {
@@ -89,7 +93,7 @@ const KINDS: { readonly [kind: string]: KindWords } = {
   },
   por: {
     name: "Beacons only",
-    meaning: "Nodes keep in step and send no readings: the cost of keeping step.",
+    meaning: "Nodes lock their phases and send no readings: the cost of phase locking.",
     colour: 7,
   },
 };
@@ -105,8 +109,10 @@ export interface NamedProtocol {
   /** Its name in the scenario. */
   readonly protocol: string;
   readonly kind: string;
-  /** For people, unique among those named together: "MQTT on change (compact)". */
+  /** For people, unique among those named together: "MQTT with deadband (compact)". */
   readonly name: string;
+  /** The same for a row of a table: "MQTT, deadband (compact)". */
+  readonly label: string;
   /** Position in the themes' colours of protocols: that of its kind, of every second one the darker one. */
   readonly colour: number;
 }
@@ -132,7 +138,14 @@ export function namedProtocols(
     taken.add(name);
     const alike = [...named.values()].filter((one) => kindColour(one.kind) === kindColour(kind)).length;
     const colour = isOwn ? (kindColour(kind) + alike) % KIND_COLOURS : kindColour(kind) + KIND_COLOURS * (alike % 2);
-    named.set(protocol, { protocol, kind, name, colour: (words === undefined ? free.shift() : undefined) ?? colour });
+    const label = words?.label === undefined ? name : words.label + name.slice(words.name.length);
+    named.set(protocol, {
+      protocol,
+      kind,
+      name,
+      label,
+      colour: (words === undefined ? free.shift() : undefined) ?? colour,
+    });
   }
   return named;
 }

@@ -15,7 +15,7 @@ const TITLES: { readonly [part in Part]: string } = {
   route: "Fewer nodes that pass messages on",
 };
 
-/** "Silence: MQTT on change needs 17 to 28 % less energy than MQTT." */
+/** "Silence: MQTT with deadband needs 17 to 28 % less energy than MQTT." */
 function attributedWords({ part, from, to, comparison, missedMore }: Attributed, kind: Kind, nameOf: NameOf): string {
   const range = rangeWords(quotientsOf(comparison.interval), kind);
   const mean = comparedTo(Math.exp(comparison.mean), 1, kind);

@@ -74,6 +74,17 @@ export interface ProtocolResult {
   readonly notes: readonly string[];
 }
 
+/** Published or measured values for one protocol. */
+export interface Reference {
+  /** Its name in the scenario. */
+  readonly protocol: string;
+  readonly source: string;
+  /** By the path of their metric, in its unit. */
+  readonly values: { readonly [metric: string]: number };
+  /** The voltage at which a charge was converted into `energyJ`. */
+  readonly supplyV: number;
+}
+
 /** The result of one run of a scenario: every protocol in it, in the same world. */
 export interface RunResult {
   /** The title. */
@@ -85,6 +96,8 @@ export interface RunResult {
   /** The part of the duration that metrics leave out; left out where there is no warm-up. */
   readonly warmupS?: number;
   readonly nodes: number;
+  /** The kind of the scenario's radio, `link` where it has none; left out in older results. */
+  readonly radio?: string;
   /** The unit of what sensors measure, of tolerances and of alarms: "°C"; `null` where the scenario names none. */
   readonly sensorUnit: string | null;
   readonly protocols: { readonly [name: string]: ProtocolResult };
@@ -102,6 +115,8 @@ export interface RunResult {
   readonly expectations?: readonly CheckedExpectation[];
   /** What happens to each protocol if something breaks; left out where that was not tried. */
   readonly broken?: FaultsTold;
+  /** Values from elsewhere to show beside the results; left out where the scenario has none. */
+  readonly references?: readonly Reference[];
   /** The rules that decide the outcome, each a sentence. */
   readonly assumptions: readonly string[];
 }

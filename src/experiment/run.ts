@@ -15,6 +15,7 @@ import { checked } from "./expect/check.ts";
 import { understood } from "./expect/expected.ts";
 import { idleListeningWarnings } from "./metrics/idle-listening.ts";
 import { type Mark, protocolRun } from "./protocol-run.ts";
+import { referencesIn } from "./references.ts";
 import { ownCodeWarnings, repeated } from "./repeatable.ts";
 import type { ProtocolResult, RunResult } from "./result.ts";
 import { reported, SLICES } from "./slices.ts";
@@ -116,7 +117,7 @@ export function* runBuilt(built: Built, options: RunOptions = {}): Generator<Pro
  */
 export function resultOf(built: Built, protocols: RunResult["protocols"], found: readonly string[]): RunResult {
   const { scenario, lastFork, world } = built;
-  const { title, seed, expect } = (lastFork ?? scenario).settings;
+  const { title, seed, expect, radio } = (lastFork ?? scenario).settings;
   const durationS = world.durationUs / US_PER_S;
   return {
     scenario: title,
@@ -125,11 +126,13 @@ export function resultOf(built: Built, protocols: RunResult["protocols"], found:
     durationS,
     ...(world.warmupUs !== undefined && { warmupS: world.warmupUs / US_PER_S }),
     nodes: world.nodes.filter(({ isGateway }) => !isGateway).length,
+    radio: radio.kind,
     sensorUnit: scenario.sensorUnit ?? null,
     protocols,
     ...(hasExampleAlarms(scenario.settings.audience) && { hasExampleAlarms: true }),
     ...(built.faults && { faults: built.faults, happened: whatHappened(built.faults, durationS) }),
     ...(expect && { expectations: checked(understood(expect), protocols) }),
+    ...referencesIn((lastFork ?? scenario).settings),
     leavesOpen: leftOpenIn(scenario.settings),
     warnings: [
       ...built.warnings,

@@ -6,6 +6,7 @@ import { describedExpect } from "./describe-expect.ts";
 import { describedFaults } from "./describe-faults.ts";
 import { describeNodes } from "./describe-nodes.ts";
 import { describedChannel, describedRadio } from "./describe-radio.ts";
+import { describedReferences } from "./describe-references.ts";
 import { describedReporting } from "./describe-reporting.ts";
 import { describeTopology } from "./describe-topology.ts";
 
@@ -129,6 +130,7 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
     faults: describedFaults,
     expect: describedExpect,
     verdict: describedVerdict,
+    references: describedReferences,
   });
 }
 

@@ -6,7 +6,7 @@ import { eventsOf } from "./contest.ts";
 /** The study of one world that a run is. Its arms have the names of the protocols as ids. */
 export function studyOfRun(result: RunResult): Study {
   const { scenario, seed, version, sensorUnit, nodes, durationS, warnings, assumptions } = result;
-  const { hasExampleAlarms, leavesOpen, warmupS } = result;
+  const { hasExampleAlarms, leavesOpen, warmupS, references, radio } = result;
   const isAsked = Object.values(result.protocols).every(({ kind }) => eventsOf(kind) === "questions");
   return {
     title: scenario,
@@ -15,6 +15,7 @@ export function studyOfRun(result: RunResult): Study {
     code: "",
     sensorUnit,
     nodes,
+    ...(radio !== undefined && { radio }),
     durationS,
     ...(warmupS !== undefined && { warmupS }),
     seeds: [seed],
@@ -37,6 +38,7 @@ export function studyOfRun(result: RunResult): Study {
     warnings,
     ...(hasExampleAlarms === true && { hasExampleAlarms }),
     ...(leavesOpen !== undefined && { leavesOpen }),
+    ...(references !== undefined && { references }),
     assumptions,
     command: "",
   };

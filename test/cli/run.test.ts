@@ -35,7 +35,7 @@ describe("run", () => {
       stderr: `A single run ignores sweep in the scenario.\n${hint}\n`,
     });
     expect(stdout).toMatch(/^Three nodes in a line\nseed three · 3 nodes · 10 min · /);
-    expect(stdout).toMatch(/^Plain messages on change .* deadband$/m);
+    expect(stdout).toMatch(/^Raw UDP with deadband .* deadband$/m);
     expect(stdout.split("\n").length).toBeLessThan(25);
     expect(readdirSync(temporary.folder)).toEqual(["three.yaml"]);
   });

@@ -68,6 +68,10 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
     "src/experiment/statistics/",
     "src/experiment/sweep/study.ts",
   ],
+  // Findings as data: no words.
+  "src/study/": ["src/study/", "src/verdict/", "src/experiment/", "sim/base/"],
+  "src/features/": ["src/features/", "src/study/", "src/verdict/", "src/experiment/", "reports/", "sim/base/"],
+  "reports/answer/": ["reports/answer/", "reports/number.ts", "reports/text.ts", "reports/page/html.ts"],
   "reports/": [
     "reports/",
     "src/verdict/",
@@ -84,6 +88,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   ],
   "src/library/": [
     "src/library/",
+    "src/features/",
+    "src/study/",
     "sim/protocol/own/",
     "src/files/",
     "src/experiment/",
@@ -109,6 +115,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   "src/cli/": ["src/", "reports/", "sim/", "models/"],
   "src/live/": [
     "src/live/",
+    "src/features/",
+    "src/study/",
     "src/library/",
     "src/files/",
     "src/experiment/",

@@ -49,7 +49,7 @@ describe("a protocol that is clearly beaten", () => {
   });
 
   it("stays where it shows that another one falls short", () => {
-    // Beside MQTT on change alone, Resonance would do the work; beside MQTT, which misses nothing, it does not.
+    // Beside MQTT with deadband alone, Resonance would do the work; beside MQTT, which misses nothing, it does not.
     const missing = (share: number) => () => ({ missedEvents: 1000 * share, events: 1000, trueEvents: 1000 });
     const arms = [loud, { ...quiet, world: missing(0.015) }, { ...resonance, energyJ: 8, world: missing(0.033) }];
     expect(namesOf(studyOf(arms, 4))).toEqual([]);

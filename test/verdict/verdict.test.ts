@@ -104,7 +104,7 @@ describe("the verdict of a study", () => {
     const found = only([mqtt, resonance, deadband], 10);
     expect(found.outcome).toBe("Resonance");
     expect(found.remarks).toEqual([
-      "Neither is best: Plain messages on change needs 24 to 26 % less energy than Resonance.",
+      "Neither is best: Raw UDP with deadband needs 24 to 26 % less energy than Resonance.",
     ]);
   });
 

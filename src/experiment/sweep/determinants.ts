@@ -64,9 +64,9 @@ interface Apart {
   readonly protocols: { readonly [name: string]: FreeSettings };
 }
 
-/** Words about a scenario, its seed, its sweep, what it expects and its verdict determine no result; its encoder only those of protocols that encode. */
+/** Words about a scenario, its seed, its sweep, what it expects, its verdict and its references determine no result; its encoder only those of protocols that encode. */
 function apart(readable: FreeSettings): Apart {
-  const { title, description, seed, sweep, repeat, expect, verdict, encoder, protocols, ...world } =
+  const { title, description, seed, sweep, repeat, expect, verdict, references, encoder, protocols, ...world } =
     withoutExampleMarks(readable);
   const entries = Object.entries(protocols as { readonly [name: string]: FreeSettings }).map(([name, entry]) => {
     const { encoder: own, ...rest } = entry;

@@ -7,7 +7,7 @@
 import type { LeftOpen } from "../../scenario/left-open.ts";
 import type { Parameters, SweptAxis, Written } from "../../scenario/sweep/axis.ts";
 import type { AlarmFate } from "../alarm-fate.ts";
-import type { Metrics } from "../result.ts";
+import type { Metrics, Reference } from "../result.ts";
 
 export type { LeftOpen } from "../../scenario/left-open.ts";
 export type { Parameters, SweptAxis, Written } from "../../scenario/sweep/axis.ts";
@@ -60,6 +60,8 @@ const LATER_METRICS = [
   "encodingQueueingS",
   "networkLatencyS",
   "acceleratorShare",
+  "alignedShare",
+  "lockedShare",
 ] as const;
 
 export const MEASURES: readonly string[] = [...FIRST_METRICS, ...LATER_METRICS];
@@ -144,6 +146,8 @@ export interface Study {
   readonly code: string;
   readonly sensorUnit: string | null;
   readonly nodes: number;
+  /** The kind of the scenario's radio; left out in older folders. */
+  readonly radio?: string;
   readonly durationS: number;
   /** Of the first world; left out where it has no warm-up. */
   readonly warmupS?: number;
@@ -168,6 +172,10 @@ export interface Study {
   readonly silencePairs?: readonly SilencePair[];
   /** What the scenario says of verdicts; left out where it says nothing. */
   readonly verdict?: VerdictSettings;
+  /** Values from elsewhere to show beside the results; left out where the scenario has none. */
+  readonly references?: readonly Reference[];
+  /** Whether the results decided when to stop (`--until certain`); left out where they did not, and in older folders. */
+  readonly isUntilCertain?: true;
   /** What the scenario expects; left out where it expects nothing. */
   readonly expect?: readonly string[];
   /** By how much the clock of a log is ahead of UTC, from which instants on (`null`: always); left out where nothing says it. */

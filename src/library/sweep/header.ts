@@ -1,4 +1,5 @@
 /** What a study has beside its results: words, what is varied, and the command that repeats it. */
+import { referencesIn } from "../../experiment/references.ts";
 import { canonical } from "../../experiment/sweep/canonical.ts";
 import { STUDY } from "../../experiment/sweep/planned.ts";
 import type { StudyHeader } from "../../experiment/sweep/read-study.ts";
@@ -37,10 +38,12 @@ export function headerOf(
     code,
     sensorUnit: sensorUnit ?? null,
     ...facts,
+    radio: settings.radio.kind,
     ...(hasExampleAlarms(settings.audience) && { hasExampleAlarms: true }),
     leavesOpen: leftOpenIn(settings),
     ...(settings.verdict && { verdict: settings.verdict }),
     ...(settings.expect && { expect: settings.expect }),
+    ...referencesIn(settings),
     ...(pairs.length > 0 && { silencePairs: pairs }),
     ...clockOf(settings.sensor),
     seeds,

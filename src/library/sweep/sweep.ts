@@ -279,6 +279,7 @@ class Sweep {
   private header(seeds: readonly string[]): StudyHeader {
     const { droppedAfter: dropped } = this.wanted;
     const header = headerOf(this.plan, seeds, { facts: worldIn(this.store), code: this.code, request: this.request });
-    return { ...header, ...(dropped && { dropped }) };
+    const sequential = this.options.isEnough && { isUntilCertain: true as const };
+    return { ...header, ...sequential, ...(dropped && { dropped }) };
   }
 }

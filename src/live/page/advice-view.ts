@@ -62,7 +62,7 @@ const TERMS: readonly Term[] = [
   [/802\.15\.4/, "IEEE 802.15.4", "the radio standard that Thread and Zigbee use, too."],
   [/\bContiki\b/, "Contiki", "free software for nodes. With it, nodes on batteries pass messages on for others."],
   [/\bMQTT\b/, "MQTT", "the usual protocol of connected sensors."],
-  [/\bMQTT on change\b/, "MQTT on change", "MQTT that leaves out readings close to the last one sent."],
+  [/\bMQTT with deadband\b/, "MQTT with deadband", "MQTT that leaves out readings close to the last one sent."],
   [/\bMQTT-SN\b/, "MQTT-SN", "MQTT with short messages, made for small nodes."],
   [/\bCoAP\b/, "CoAP", "a light protocol for small nodes, similar to that of the web."],
   [/\bResonance\b/, "Resonance", "nodes speak only when the meaning of what they measure changes."],

@@ -49,5 +49,5 @@ export function pathFault(path: string): Fault | undefined {
 
 /** Whether a path leads to texts about a study, to what it expects, to its verdict, or to the parts that describe one: they are the same for all its runs. */
 export function isAboutStudy(path: string): boolean {
-  return /^(title|description|expect|verdict|sweep|repeat)\b/u.test(path);
+  return /^(title|description|expect|verdict|references|sweep|repeat)\b/u.test(path);
 }

@@ -136,8 +136,9 @@ describe("a sweep of the same results", () => {
     ["fewer batteries in all", { years: 5, halfYears: 7 }],
   ])("recommends the same with %s", (_, lives) => {
     const { named, swept } = told([made("resonance", lives), made("mqtt-deadband", { years: 5 })]);
-    const names = { resonance: "Resonance", "mqtt-deadband": "MQTT on change" };
+    const names = { resonance: "Resonance", "mqtt-deadband": "MQTT with deadband" };
     if (named.length === 1) expect(swept).toMatch(new RegExp(`^Use ${names[named[0]!]}:`));
-    else expect(swept).toMatch(/^(Resonance or MQTT on change|MQTT on change or Resonance) makes no difference/);
+    else
+      expect(swept).toMatch(/^(Resonance or MQTT with deadband|MQTT with deadband or Resonance) makes no difference/);
   });
 });

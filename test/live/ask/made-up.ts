@@ -1,7 +1,7 @@
 /** A made-up engine that judges at once: batteries last longer the more changes there are, six worlds make it certain, and there is one battery. */
 import type { Answer, Asked, Engine, Judged, SettingsShown } from "../../../src/live/messages.ts";
 
-const PROTOCOLS = ["MQTT (compact)", "Plain messages on change", "Resonance (tree)", "CoAP"];
+const PROTOCOLS = ["MQTT (compact)", "Raw UDP with deadband", "Resonance (tree)", "CoAP"];
 const CERTAIN = 6;
 const FIRST_DAYS = 400;
 const YEAR_DAYS = 365;

@@ -69,7 +69,7 @@ describe.skipIf(chromiumPath === undefined)("a page of results", () => {
     const { page, complaints } = opened;
     const buttons = page.locator("[data-title='alarms missed'] button");
     expect(await buttons.evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel))).toEqual([
-      "Watch an alarm that Plain messages on change missed",
+      "Watch an alarm that Raw UDP with deadband missed",
     ]);
     await page.click("[data-live=ask]");
     await page.waitForSelector(".ask input");

@@ -26,7 +26,7 @@ const ODD = [
 /** What charts call them: one line each. */
 const ODD_NAMES = ODD.map(printable);
 const hall: Made = { protocols: ["mqtt", "deadband", "resonance"], nodes: 12 };
-const HALL_NAMES = ["MQTT", "Plain messages on change", "Resonance"];
+const HALL_NAMES = ["MQTT", "Raw UDP with deadband", "Resonance"];
 const charts = (made: Made) => chartsOf(madeResult(made), madeTables(made));
 const named = (made: Made, id: string) => charts(made).find((chart) => chart.id === id)!;
 
@@ -73,7 +73,7 @@ describe("charts of a run", () => {
       expect(description).toMatch(/^[A-Z].{20,}\.$/);
       expect(description).not.toMatch(/NaN|Infinity|undefined|null/);
       // A protocol that is switched off would stay in the caption.
-      expect(description).not.toMatch(/MQTT|Resonance|Plain messages/);
+      expect(description).not.toMatch(/MQTT|Resonance|Raw UDP/);
     }
   });
 

@@ -125,7 +125,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
 
   it("takes a protocol out of the charts that follow, and of nothing else, by keyboard", async () => {
     const text = () => drawing("energy").textContent();
-    const name = "Plain messages on change";
+    const name = "Raw UDP with deadband";
     const box = page.getByRole("checkbox", { name });
     const others = () => Promise.all([drawing("trade-off").textContent(), page.locator("table").allTextContents()]);
     const before = await others();
@@ -174,7 +174,7 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
     };
     await page.getByLabel("Theme").selectOption("dark");
     const svg = (await saved("svg")).toString("utf8");
-    expect(svg).toMatch(/^<svg[^>]* width="640"[\s\S]*Plain messages[\s\S]*<\/svg>$/);
+    expect(svg).toMatch(/^<svg[^>]* width="640"[\s\S]*Raw UDP[\s\S]*<\/svg>$/);
     expect(svg).toContain(">Where the energy goes</text>");
     // On paper and in documents it stands on white.
     expect(svg).toContain(PALETTES.light.ink);

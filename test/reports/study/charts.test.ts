@@ -23,7 +23,7 @@ describe("pictures of a study", () => {
 
   it("name every protocol that they show", async () => {
     const svg = await pictureOf("several settings", "trade-off");
-    for (const name of ["MQTT", "Plain messages on change", "Resonance"]) expect(svg).toContain(`>${name}</text>`);
+    for (const name of ["MQTT", "Raw UDP with deadband", "Resonance"]) expect(svg).toContain(`>${name}</text>`);
   });
 
   it("hatch what is not certain, and nothing else", async () => {
@@ -63,7 +63,7 @@ describe("labels", () => {
   });
 
   it("take two lines at most", () => {
-    expect(twoLines("MQTT on change (compact)", 15)).toBe("MQTT on change\n(compact)");
+    expect(twoLines("MQTT with deadband (compact)", 15)).toBe("MQTT with deadband\n(compact)");
     expect(twoLines("MQTT", 15)).toBe("MQTT");
     expect(twoLines("a very long name that goes on and on", 15)).toBe("a very long\nname that goes…");
   });

@@ -89,7 +89,7 @@ describe("the page of a study", () => {
       /^Use MQTT: \d+ kB are sent, and none of/,
     );
     expect(headlineOf(await pageOf(CASES["two circumstances"]!))).toMatch(
-      /^Of 12 sets of circumstances, MQTT needs less in \d+, Resonance needs less in \d+, Plain messages on change needs less in \d+\.$/,
+      /^Of 12 sets of circumstances, MQTT needs less in \d+, Resonance needs less in \d+, Raw UDP with deadband needs less in \d+\.$/,
     );
     expect(headlineOf(await pageOf(CASES["one circumstance"]!))).toBe(
       "Use MQTT: it is best in all 4 circumstances tried.",
@@ -178,7 +178,7 @@ protocols:
     expect(study.arms.map(({ protocol }) => protocol)).toEqual(["mqtt-deadband", "resonance-tree", "resonance-tree"]);
     const page = markupOf(await pageOf(study));
     expect(page).toContain("Resonance (tree)");
-    expect(page).toContain("MQTT on change");
+    expect(page).toContain("MQTT with deadband");
     expect(page).toMatch(/batter(y|ies)[^<]*years/);
     for (const assumption of study.assumptions) expect(page).toContain(escaped(tight(assumption)));
   });

@@ -19,7 +19,7 @@ describe("names of protocols", () => {
   it("are readable, and say what tells variants apart", () => {
     expect(
       nameOf(["mqtt", "mqtt"], ["mqtt-compact", "mqtt"], ["mqtt-deadband", "mqtt-deadband"], ["tree", "resonance"]),
-    ).toEqual(["MQTT", "MQTT (compact)", "MQTT on change", "Resonance (tree)"]);
+    ).toEqual(["MQTT", "MQTT (compact)", "MQTT with deadband", "Resonance (tree)"]);
   });
 
   it("have the spelling of every computer that runs language models", () => {

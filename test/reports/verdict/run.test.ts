@@ -42,7 +42,9 @@ describe("what is said of one world", () => {
       r,
       d: { kind: "deadband", ...lives(2) },
     });
-    expect(said).toContain("lasts 7 years with Resonance (r) and MQTT on change (quiet), and 5 years with MQTT (m).");
+    expect(said).toContain(
+      "lasts 7 years with Resonance (r) and MQTT with deadband (quiet), and 5 years with MQTT (m).",
+    );
   });
 
   it("tells of each that lasts alike how long its alarms are believed in after their end", () => {

@@ -26,7 +26,7 @@ const arms: readonly MadeArm[] = [
 describe("what each difference saves", () => {
   it("compares pairs that differ in one thing, with intervals", () => {
     expect(savingsOf(studyOf(arms, 12))).toEqual([
-      expect.stringMatching(/^Silence: MQTT on change needs 49[.\d]* to 5[.\d]+ % less energy than MQTT/),
+      expect.stringMatching(/^Silence: MQTT with deadband needs 49[.\d]* to 5[.\d]+ % less energy than MQTT/),
       expect.stringMatching(/^Form of the messages: MQTT \(short\) needs \d+ to 1\d % less energy than MQTT/),
       expect.stringMatching(/^Datagrams in place of MQTT over TCP: .* needs (19|20) to 2\d % less energy/),
     ]);

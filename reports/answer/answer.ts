@@ -1,0 +1,85 @@
+/** What a command found, ready to be shown: plain data that each renderer in this folder can print. */
+
+/** A number in its column's unit, with its confidence interval where it has one. */
+export interface Measured {
+  readonly value: number;
+  readonly low?: number;
+  readonly high?: number;
+}
+
+/** `null`: not defined for this row. */
+export type Cell = Measured | string | null;
+
+export interface Column {
+  readonly title: string;
+  /** "" for counts and text. */
+  readonly unit: string;
+  /** Whether a terminal, which has little room, shows this column's intervals too. */
+  readonly showsIntervals?: true;
+}
+
+export interface Row {
+  readonly label: string;
+  /** One for each column. */
+  readonly cells: readonly Cell[];
+  /** Its numbers are quotients, and have no unit. */
+  readonly isRatio?: true;
+}
+
+/** Rows under one heading; the heading is "" where a table has only one group. */
+export interface RowGroup {
+  readonly heading: string;
+  readonly rows: readonly Row[];
+}
+
+export interface Table {
+  /** Stable, for programs and anchors. */
+  readonly id: string;
+  /** "" where the answer's title says it all. */
+  readonly caption: string;
+  readonly columns: readonly Column[];
+  readonly groups: readonly RowGroup[];
+  /** How to read it, each a sentence. */
+  readonly notes: readonly string[];
+  /** Whether a terminal shows it only with `--full`. */
+  readonly isDetail?: true;
+}
+
+/** Sentences under a title. */
+export interface Section {
+  readonly title: string;
+  readonly lines: readonly string[];
+  readonly isDetail?: true;
+}
+
+/** A figure that was written to a file. */
+export interface FigureFile {
+  readonly title: string;
+  readonly path: string;
+}
+
+export interface NextCommand {
+  readonly purpose: string;
+  readonly command: string;
+}
+
+export interface Answer {
+  readonly title: string;
+  /** What was simulated, in a few words each. */
+  readonly facts: readonly string[];
+  /** The first is the main one, and comes before the headline. */
+  readonly tables: readonly Table[];
+  /** The conclusion, in at most three sentences. */
+  readonly headline: readonly string[];
+  /** The name of the method behind the intervals, or why there are none. */
+  readonly method: string;
+  readonly sections: readonly Section[];
+  readonly figures: readonly FigureFile[];
+  readonly warnings: readonly string[];
+  readonly next: readonly NextCommand[];
+}
+
+/** "Factory hall: 50 nodes, 2 h, 10 seeds". */
+export function titleLine({ title, facts }: Pick<Answer, "title" | "facts">): string {
+  return facts.length === 0 ? title : `${title}: ${facts.join(", ")}`;
+}

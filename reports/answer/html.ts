@@ -1,0 +1,56 @@
+/** An answer as parts of a page. */
+import { bullets, type Html, html, tight } from "../page/html.ts";
+import type { Answer, Cell, Table } from "./answer.ts";
+import { cellText, digitsOf } from "./cells.ts";
+
+/** The top of a page: the main table, the conclusion and the method. */
+export function answerHtml({ tables: [main], headline, method }: Answer): Html {
+  return html`<section class="answer" aria-labelledby="result"><h2 id="result">Result</h2>
+${main === undefined ? "" : tableHtml(main)}
+<div class="verdict"><p class="headline">${tight(headline.join(" "))}</p>
+<p class="confidence">${tight(method)}</p></div>
+</section>`;
+}
+
+/** The other tables and sections; details are folded. */
+export function answerDetailsHtml({ tables, sections }: Answer): Html {
+  const part = (title: string, body: Html, isDetail?: true) =>
+    isDetail ? html`<details><summary>${title}</summary>${body}</details>` : html`<h2>${title}</h2>${body}`;
+  const parts = [
+    ...tables
+      .slice(1)
+      .map((table) => ({
+        ...table,
+        markup: part(table.caption, tableHtml({ ...table, caption: "" }), table.isDetail),
+      })),
+    ...sections.map((one) => ({ ...one, markup: part(one.title, bullets(one.lines), one.isDetail) })),
+  ].toSorted((a, b) => Number(a.isDetail ?? false) - Number(b.isDetail ?? false));
+  return parts.length === 0 ? html`` : html`<section class="answer">${parts.map(({ markup }) => markup)}</section>`;
+}
+
+/** A table with each interval below its value. */
+export function tableHtml({ id, caption, columns, groups, notes }: Table): Html {
+  const head = columns.map(
+    ({ title, unit }) => html`<th scope="col">${title}${unit === "" ? "" : html`<small>${unit}</small>`}</th>`,
+  );
+  const bodies = groups.map(({ heading, rows }) => {
+    const top =
+      heading === ""
+        ? ""
+        : html`<tr class="group"><th scope="rowgroup" colspan="${String(columns.length + 1)}">${heading}</th></tr>`;
+    const lines = rows.map(
+      ({ label, cells, isRatio }) =>
+        html`<tr${isRatio ? html` class="ratio"` : ""}><th scope="row">${label}</th>${cells.map(cellHtml)}</tr>\n`,
+    );
+    return html`<tbody>${top}${lines}</tbody>`;
+  });
+  return html`<div class="estimates" tabindex="0" role="region" aria-label="${caption === "" ? id : caption}"><table data-table="${id}">${caption === "" ? "" : html`<caption>${caption}</caption>`}
+<thead><tr><td></td>${head}</tr></thead>${bodies}</table></div>
+${notes.length === 0 ? "" : html`<p class="table-notes">${tight(notes.join(" "))}</p>`}`;
+}
+
+function cellHtml(cell: Cell): Html {
+  if (cell === null || typeof cell === "string") return html`<td>${cellText(cell, "none")}</td>`;
+  const { value, low, high } = digitsOf(cell);
+  return html`<td>${value}${low === undefined ? "" : html`<small>[${low}, ${high!}]</small>`}</td>`;
+}

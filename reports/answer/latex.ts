@@ -1,0 +1,85 @@
+/** An answer's tables as LaTeX, to be `\input` into a paper that uses the packages booktabs and adjustbox. */
+import { printable } from "../text.ts";
+import { type Answer, type Cell, type Table, titleLine } from "./answer.ts";
+import { cellText, digitsOf } from "./cells.ts";
+
+const REPLACEMENTS: { readonly [character: string]: string } = {
+  "\\": "\\textbackslash{}",
+  "~": "\\textasciitilde{}",
+  "^": "\\textasciicircum{}",
+  "<": "\\textless{}",
+  ">": "\\textgreater{}",
+  "|": "\\textbar{}",
+  // After a row's end, a bracket or a star would be read as an argument.
+  "[": "{[}",
+  "]": "{]}",
+  "*": "{*}",
+  "÷": "$\\div$",
+  "×": "$\\times$",
+  "±": "$\\pm$",
+  "−": "$-$",
+  "∞": "$\\infty$",
+  "≤": "$\\leq$",
+  "≥": "$\\geq$",
+  "→": "$\\rightarrow$",
+  "†": "$\\dagger$",
+  µ: "$\\mu$",
+  θ: "$\\theta$",
+};
+
+/** Text that LaTeX sets as it is. */
+export function latexText(text: string): string {
+  return printable(text).replace(
+    /[^A-Za-z0-9 ]/gu,
+    (one) => REPLACEMENTS[one] ?? (/[#$%&_{}]/.test(one) ? `\\${one}` : one),
+  );
+}
+
+/** One float for each table, ending with a newline. The first caption has the title and the method. */
+export function answerLatex(answer: Answer): string {
+  const tables = answer.tables.map((table, i) => {
+    const head = i === 0 ? [`${titleLine(answer)}.`] : [];
+    const caption = [
+      ...head,
+      table.caption === "" ? "" : `${table.caption}.`,
+      ...table.notes,
+      i === 0 ? answer.method : "",
+    ];
+    return tableLatex(table, caption.filter((part) => part !== "").join(" "));
+  });
+  const comments = [...answer.headline, ...answer.warnings.map((one) => `Warning: ${one}`)].map(
+    (one) => `% ${printable(one)}`,
+  );
+  return `${["% Needs \\usepackage{booktabs,adjustbox}", ...comments, ...tables].join("\n")}\n`;
+}
+
+function tableLatex({ id, columns, groups }: Table, caption: string): string {
+  const row = (cells: readonly string[]) => `    ${cells.join(" & ")} \\\\`;
+  const hasUnits = columns.some(({ unit }) => unit !== "");
+  return [
+    "\\begin{table*}",
+    "  \\centering",
+    `  \\caption{${latexText(caption)}}`,
+    `  \\label{tab:${id.replace(/[^\w.-]/g, "-")}}`,
+    "  \\begin{adjustbox}{max width=\\linewidth}",
+    `  \\begin{tabular}{l${"r".repeat(columns.length)}}`,
+    "    \\toprule",
+    row(["", ...columns.map(({ title }) => latexText(title))]),
+    ...(hasUnits ? [row(["", ...columns.map(({ unit }) => (unit === "" ? "" : latexText(`(${unit})`)))])] : []),
+    ...groups.flatMap(({ heading, rows }) => [
+      "    \\midrule",
+      ...(heading === "" ? [] : [row([`\\multicolumn{${columns.length + 1}}{l}{\\emph{${latexText(heading)}}}`])]),
+      ...rows.map(({ label, cells }) => row([latexText(label), ...cells.map(cellLatex)])),
+    ]),
+    "    \\bottomrule",
+    "  \\end{tabular}",
+    "  \\end{adjustbox}",
+    "\\end{table*}",
+  ].join("\n");
+}
+
+function cellLatex(cell: Cell): string {
+  if (cell === null || typeof cell === "string") return latexText(cellText(cell, "none"));
+  const { value, low, high } = digitsOf(cell);
+  return low === undefined ? latexText(value) : `${latexText(value)} {\\scriptsize[${latexText(`${low}, ${high}`)}]}`;
+}

@@ -1,0 +1,45 @@
+/** An answer as Markdown, with GitHub's tables. */
+import { printable } from "../text.ts";
+import type { Answer, Table } from "./answer.ts";
+import { cellText, columnTitle } from "./cells.ts";
+
+/** Text that Markdown shows as it is. */
+export function markdownText(text: string): string {
+  return printable(text).replace(/[\\`*_[\]<>|#~&$]/g, "\\$&");
+}
+
+/** The whole answer, ending with a newline. */
+export function answerMarkdown(answer: Answer): string {
+  const [main, ...others] = answer.tables;
+  const list = (lines: readonly string[]) => lines.map((line) => `- ${markdownText(line)}`).join("\n");
+  const blocks = [
+    `# ${markdownText(answer.title)}`,
+    markdownText(answer.facts.join(", ")),
+    main === undefined ? "" : tableMarkdown(main),
+    markdownText(answer.headline.join(" ")),
+    markdownText(answer.method),
+    ...others.map(tableMarkdown),
+    ...answer.figures.map(
+      ({ title, path }) => `![${markdownText(title)}](${encodeURI(path).replace(/[()]/g, "\\$&")})`,
+    ),
+    ...answer.sections.map(({ title, lines }) => `## ${markdownText(title)}\n\n${list(lines)}`),
+    answer.warnings.length === 0 ? "" : `## Warnings\n\n${list(answer.warnings)}`,
+    ...answer.next.map(({ purpose, command }) => `${markdownText(purpose)}:\n\n    ${printable(command)}`),
+  ];
+  return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
+}
+
+function tableMarkdown({ caption, columns, groups, notes }: Table): string {
+  const rows = groups.flatMap(({ heading, rows }) => [
+    ...(heading === "" ? [] : [[`**${markdownText(heading)}**`, ...columns.map(() => "")]]),
+    ...rows.map(({ label, cells }) => [
+      markdownText(label),
+      ...cells.map((cell) => (typeof cell === "string" ? markdownText(cell) : cellText(cell, "full"))),
+    ]),
+  ]);
+  const lines = [["", ...columns.map(columnTitle).map(markdownText)], ["---", ...columns.map(() => "---:")], ...rows];
+  const table = lines.map((line) => `| ${line.join(" | ")} |`).join("\n");
+  return [caption === "" ? "" : `## ${markdownText(caption)}`, table, markdownText(notes.join(" "))]
+    .filter((block) => block !== "")
+    .join("\n\n");
+}

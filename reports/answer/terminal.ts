@@ -1,0 +1,121 @@
+/** An answer as text for a terminal. */
+import {
+  cut,
+  padEnd,
+  padStart,
+  printable,
+  proseLines,
+  type Style,
+  type TableOptions,
+  terminalOf,
+  widthOf,
+} from "../text.ts";
+import { type Answer, type Table, titleLine } from "./answer.ts";
+import { cellText } from "./cells.ts";
+
+export interface TerminalOptions extends TableOptions {
+  /** Whether details are printed, and all rows. */
+  readonly isFull?: boolean;
+}
+
+/** Rows of a table in the short form: about one screen. Own choice. */
+const ROWS_MAX = 48;
+const GAP = "  ";
+
+/** The answer, ending with a newline. Its warnings are included. */
+export function answerText(answer: Answer, { isFull = false, ...options }: TerminalOptions = {}): string {
+  const { width, style, prose } = terminalOf(options);
+  const isShown = ({ isDetail }: { readonly isDetail?: true }) => isFull || isDetail !== true;
+  const [main, ...others] = answer.tables.filter(isShown);
+  const table = (one: Table) => tableLines(one, width, style, isFull);
+  const lines = [
+    ...prose(titleLine(answer)).map(style.bold),
+    ...(main === undefined ? [] : table(main)),
+    "",
+    ...prose(answer.headline.join(" ")).map(style.bold),
+    ...prose(answer.method).map(style.dim),
+    ...others.flatMap((one) => ["", ...table(one)]),
+    ...answer.sections
+      .filter(isShown)
+      .flatMap(({ title, lines }) => ["", style.bold(printable(title)), ...lines.flatMap((line) => item(line, width))]),
+    ...(answer.warnings.length === 0 ? [] : ["", ...answer.warnings.flatMap((one) => prose(`Warning: ${one}`))]),
+    ...answer.figures.map(({ title, path }) => printable(`${title}: ${path}`)),
+    // Commands are not wrapped, so that they can be copied.
+    ...answer.next.map(({ purpose, command }) => printable(`${purpose}: ${command}`)),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+function item(line: string, width: number): readonly string[] {
+  return proseLines(line, "  ", Math.min(width, 100) - 2).map((one) => `  ${one}`);
+}
+
+/** A table's lines. Columns that do not fit the width continue in a block below. */
+export function tableLines(table: Table, width: number, style: Style, isFull = true): readonly string[] {
+  const groups = isFull ? table.groups : firstGroups(table.groups);
+  const rows = groups.flatMap((group) => group.rows);
+  const left = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
+  const labelWidth = Math.min(
+    Math.floor(0.6 * width),
+    rows.reduce((most, { label }) => Math.max(most, widthOf(printable(label))), 0),
+  );
+  const columns = table.columns.map(({ title, unit, showsIntervals }, i) => {
+    const cells = new Map(
+      rows.map((row) => [row, printable(cellText(row.cells[i] ?? null, showsIntervals ? "short" : "none"))]),
+    );
+    const cellWidth = [...cells.values()].reduce((most, cell) => Math.max(most, widthOf(cell)), 0);
+    const head = headLines(printable(title), printable(unit), cellWidth);
+    return { head, cells, width: Math.max(cellWidth, ...head.map(widthOf)) };
+  });
+  const blocks: (typeof columns)[] = [[]];
+  let used = labelWidth;
+  for (const column of columns) {
+    if (used > labelWidth && used + GAP.length + column.width > width) {
+      blocks.push([]);
+      used = labelWidth;
+    }
+    blocks.at(-1)!.push(column);
+    used += GAP.length + column.width;
+  }
+  const body = blocks.flatMap((block, i) => {
+    const line = (label: string, text: (column: (typeof columns)[number]) => string) =>
+      (
+        padEnd(cut(printable(label), labelWidth), labelWidth) +
+        block.map((one) => GAP + padStart(text(one), one.width)).join("")
+      ).trimEnd();
+    return [
+      ...(i === 0 ? [] : [""]),
+      ...[0, 1]
+        .map((place) => line("", ({ head }) => head[place]))
+        .filter((one) => one !== "")
+        .map(style.dim),
+      ...groups.flatMap(({ heading, rows }) => [
+        ...(heading === "" ? [] : proseLines(heading, "", width).map(style.bold)),
+        ...rows.map((row) => line(row.label, ({ cells }) => cells.get(row)!)),
+      ]),
+    ];
+  });
+  return [
+    ...proseLines(table.caption, "", width),
+    ...body,
+    ...(left > 0 ? [`… and ${left} more rows: --full prints all.`] : []),
+    ...proseLines(table.notes.join(" "), "", width).map(style.dim),
+  ];
+}
+
+/** The title above the unit; the last word of a title that is wider than its numbers goes down too. */
+function headLines(title: string, unit: string, cellWidth: number): readonly [string, string] {
+  const at = title.lastIndexOf(" ");
+  if (at < 0 || widthOf(title) <= cellWidth) return [title, unit];
+  return [title.slice(0, at), `${title.slice(at + 1)} ${unit}`.trim()];
+}
+
+/** Whole groups while they fit, and a part of the first one at least. */
+function firstGroups(groups: Table["groups"]): Table["groups"] {
+  let rows = 0;
+  return groups.flatMap((group, i) => {
+    rows += group.rows.length;
+    if (rows <= ROWS_MAX) return [group];
+    return i === 0 ? [{ ...group, rows: group.rows.slice(0, ROWS_MAX) }] : [];
+  });
+}

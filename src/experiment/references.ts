@@ -1,0 +1,25 @@
+/** A scenario's `references` as values of metrics. */
+import { US_PER_S } from "../../sim/base/units.ts";
+import type { Settings } from "../scenario/resolved.ts";
+import { boardOf } from "./build/board.ts";
+import type { Reference } from "./result.ts";
+
+/** The field of a result or study; none where the scenario has no references. */
+export function referencesIn({ references = [], nodes }: Settings): { readonly references?: readonly Reference[] } {
+  if (references.length === 0) return {};
+  const { supplyV } = boardOf({ board: nodes.board });
+  return {
+    references: references.map(({ protocol, source, messages, bytes, pdr, latency, charge, lifetime }) => {
+      const values = {
+        transmissions: messages,
+        bytesOnAir: bytes,
+        deliveryRatio: pdr,
+        "latencyS.p50": latency && latency / US_PER_S,
+        energyJ: charge && charge * supplyV,
+        "lifeDays.firstDead": lifetime,
+      };
+      const given = Object.entries(values).filter((entry): entry is [string, number] => entry[1] !== undefined);
+      return { protocol, source, values: Object.fromEntries(given), supplyV };
+    }),
+  };
+}

@@ -1,0 +1,152 @@
+/** The answer of a run or a sweep: the comparison table, its conclusion, and what a reader must know beside them. */
+import type { Answer, Section } from "../../../reports/answer/answer.ts";
+import { expectationLines } from "../../../reports/expectations.ts";
+import { warningsOf } from "../../../reports/notes.ts";
+import { count, counted, duration, wholePercent } from "../../../reports/number.ts";
+import { CONGESTED } from "../../../reports/protocols/sentences.ts";
+import { listWords } from "../../../reports/protocols/words.ts";
+import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
+import type { RunResult } from "../../experiment/result.ts";
+import type { Study } from "../../experiment/sweep/study.ts";
+import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
+import type { IntervalMethod } from "../../study/estimate.ts";
+import { estimateOf, MISSED_ALARMS } from "../../study/quantity.ts";
+import { loggedAlarms } from "../../verdict/alarms.ts";
+import { studyOfRun } from "../../verdict/one-world.ts";
+import { ArmNames } from "./arm-names.ts";
+import { conclusionOf } from "./conclusion.ts";
+import { comparisonTable, explainingTables, type Findings, referenceTables } from "./tables.ts";
+
+/**
+ * The method of the intervals, so that it can be cited.
+ * @param has whether the output has ratios, and missed alarms
+ */
+export function methodWords(
+  method: IntervalMethod,
+  has: { readonly ratios: boolean; readonly missedAlarms: boolean },
+): string {
+  if (method === "none") return "One seed gives no intervals, and a small difference may reverse with the next.";
+  const name =
+    method === "student"
+      ? "Means over seeds with Student's t intervals"
+      : "Means with anytime-valid confidence sequences for the median (Wang and Ramdas 2023, sign test)";
+  const ratios = has.ratios ? "; ratios: geometric, paired by seed" : "";
+  return `${name}${ratios}${has.missedAlarms ? "; missed alarms: pooled, Wilson's interval with design effect" : ""}.`;
+}
+
+const RADIO_NAMES: ReadonlyMap<string, string> = new Map([
+  ["ieee802154", "IEEE 802.15.4"],
+  ["lora", "LoRa"],
+  ["wifi", "Wi-Fi"],
+  ["ble", "Bluetooth LE"],
+  ["link", "point-to-point links"],
+]);
+
+/** Size, radio, length and seeds; what the study varies is left out. */
+export function studyFacts({ seeds, nodes, radio, durationS, warmupS, axes }: Study): readonly string[] {
+  const isVaried = (what: RegExp) =>
+    axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
+  return [
+    ...(isVaried(/^(nodes|nodes\.count|topology|topology\.file)$/) ? [] : [counted(nodes, "node")]),
+    ...(radio === undefined || isVaried(/^radio(\.kind)?$/) ? [] : [RADIO_NAMES.get(radio) ?? radio]),
+    ...(isVaried(/^duration$/) ? [] : [duration(durationS)]),
+    ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),
+    ...(seeds.length === 1 ? [`seed ${seeds[0]}`] : [`${count(seeds.length)} seeds`, "95 % intervals"]),
+  ];
+}
+
+/** So many alarms of a log are named. */
+const ALARMS_MAX = 6;
+
+/** The answer that any study has, whether it is a run's or a sweep's. */
+export function comparisonAnswer(study: Study, comparison: StudyComparison = compareStudy(study)): Answer {
+  const findings: Findings = { study, comparison, names: new ArmNames(study) };
+  const { groups, method, metrics } = comparison;
+  const best = groups.length === 1 ? study.arms.find(({ id }) => id === groups[0].ranking[0]) : undefined;
+  const alarms = alarmLines(loggedAlarms(best ?? {}), ALARMS_MAX, study.clock);
+  const unknown = (study.references ?? []).filter(({ protocol }) =>
+    study.arms.every((arm) => arm.protocol !== protocol),
+  );
+  return {
+    title: study.title,
+    facts: studyFacts(study),
+    tables:
+      groups.length === 0
+        ? []
+        : [comparisonTable(findings), ...referenceTables(findings), ...explainingTables(findings)],
+    headline: conclusionOf(findings),
+    method: methodWords(method, {
+      ratios: groups.some(({ pairs }) => pairs.length > 0),
+      missedAlarms: metrics.includes(MISSED_ALARMS),
+    }),
+    sections: section(`Alarms of the log, with ${best?.protocol}`, alarms, true),
+    figures: [],
+    warnings: [
+      ...(study.missing === undefined ? [] : [`The results are incomplete: ${study.missing}.`]),
+      ...study.failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. The first: ${one}`),
+      ...(study.hasExampleAlarms === true ? ["The alarm limits are examples: set your own in audience.alarm."] : []),
+      ...unknown.map(
+        ({ protocol }) => `The reference values for ${protocol} are not shown, because no such protocol was run.`,
+      ),
+    ],
+    next: [],
+  };
+}
+
+/** A section; none without lines. */
+export function section(title: string, lines: readonly string[], isDetail = false): readonly Section[] {
+  return lines.length === 0 ? [] : [{ title, lines, ...(isDetail && { isDetail }) }];
+}
+
+/** Where the channel is congested on average; a run has this warning in its result. */
+export function congestionWarnings(study: Study): readonly string[] {
+  const full = study.arms.filter((arm) => (estimateOf(arm, "channelLoad.max", "none")?.mean ?? 0) > CONGESTED);
+  if (full.length === 0) return [];
+  const protocols = listWords([...new Set(full.map(({ protocol }) => protocol))]);
+  const where = study.axes.length === 0 ? "" : ` in ${count(full.length)} of ${count(study.arms.length)} rows`;
+  return [
+    `The channel load exceeds ${wholePercent(CONGESTED)} with ${protocols}${where}: this compares congestion, not protocols.`,
+  ];
+}
+
+/** The answer of one run. */
+export function runAnswer(result: RunResult): Answer {
+  const answer = comparisonAnswer(studyOfRun(result));
+  return {
+    ...answer,
+    sections: [
+      ...section("Batteries", [...firstBatteries(result), ...largeParts(result)]),
+      ...section("Faults", result.happened ?? []),
+      ...section("Expectations", expectationLines(result)),
+      ...answer.sections,
+    ],
+    warnings: [...answer.warnings, ...warningsOf(result)],
+  };
+}
+
+const ONE_OF = { relays: "a relay", leaves: "a leaf" } as const;
+
+/** Whose battery decides the lifetime, where nodes differ. */
+function firstBatteries({ protocols }: RunResult): readonly string[] {
+  const known = Object.entries(protocols).flatMap(([name, { firstBattery }]) =>
+    firstBattery === undefined
+      ? []
+      : [{ name, node: firstBattery.among === undefined ? firstBattery.node : ONE_OF[firstBattery.among] }],
+  );
+  return [...Map.groupBy(known, ({ node }) => node)].map(([node, own]) => {
+    const where = own.length === Object.keys(protocols).length ? "" : ` with ${own.map(({ name }) => name).join(", ")}`;
+    return `The battery of ${node} is empty first${where}.`;
+  });
+}
+
+/** From this share of the energy on, sensors and other parts are worth a sentence. Own choice. */
+const LARGE_PARTS = 0.2;
+
+function largeParts({ protocols }: RunResult): readonly string[] {
+  const shares = Object.values(protocols).flatMap(({ metrics: { energyByStateJ, energyJ } }) =>
+    energyByStateJ.parts === undefined || energyJ === 0 ? [] : [energyByStateJ.parts / energyJ],
+  );
+  if (!(Math.max(...shares) >= LARGE_PARTS)) return [];
+  const range = [...new Set([Math.min(...shares), Math.max(...shares)].map(wholePercent))].join(" to ");
+  return [`Sensors and other parts (nodes.draws) take ${range} of the energy, which no protocol can save.`];
+}

@@ -1,0 +1,77 @@
+/** How a metric is titled and scaled in tables and on axes. */
+import type { Cell, Column } from "../../../reports/answer/answer.ts";
+import { fittingScale, type Scale } from "../../../reports/number.ts";
+import { ENERGY, TIME } from "../../../reports/row-maker.ts";
+import { metricColumn } from "../../experiment/metrics/columns.ts";
+import { medianOf } from "../../experiment/statistics/averages.ts";
+import { LIFETIME } from "../../study/comparison.ts";
+import type { Estimate } from "../../study/estimate.ts";
+import { isShare, MISSED_ALARMS } from "../../study/quantity.ts";
+import { DAYS_A_YEAR } from "../../verdict/need.ts";
+
+/** Of metrics without one here, the title is the path. */
+const TITLES: ReadonlyMap<string, string> = new Map([
+  ["transmissions", "messages"],
+  ["bytesOnAir", "bytes"],
+  ["deliveryRatio", "PDR"],
+  ["latencyS.p50", "latency"],
+  ["latencyS.p99", "p99 latency"],
+  ["energyJ", "energy"],
+  [LIFETIME, "lifetime"],
+  [MISSED_ALARMS, "missed alarms"],
+  ["lifeDays.median", "median node lifetime"],
+  ["lifeAtWorstDays.firstDead", "worst-case lifetime"],
+  ["energyWithoutIdleListeningJ", "non-idle energy"],
+  ["detectionDelayS.p50", "detection delay"],
+  ["staleAlarmS.max", "stale alarm"],
+  ["falseAlarms", "false alarms"],
+  ["channelLoad.max", "channel load"],
+  ["startupS", "time"],
+  ["startupBytes", "bytes"],
+  ["startupEnergyJ", "energy"],
+  ["alignedShare", "nodes aligned"],
+  ["lockedShare", "nodes locked"],
+  ["encodingWakeUpS", "wake-up"],
+  ["encodingComputeS", "compute"],
+  ["encodingQueueingS", "queueing"],
+  ["networkLatencyS.mean", "network"],
+  ["acceleratorShare", "accelerator energy"],
+  ["tokensPerS", "tokens/s"],
+  ["firstTokenS.p50", "first token"],
+  ["answerS", "answer time"],
+  ["answerTokenJ", "token energy"],
+]);
+
+const SCALES: { readonly [unit: string]: readonly Scale[] } = {
+  s: TIME,
+  J: ENERGY,
+  B: ["GB", "MB", "kB", "B"].map((unit, i) => ({ unit, perBase: 1000 ** (i - 3) })),
+  d: [
+    { unit: "years", perBase: 1 / DAYS_A_YEAR },
+    { unit: "days", perBase: 1 },
+  ],
+};
+
+/** A column with the factor from the metric's own unit to the column's. */
+export interface MetricColumn extends Column, Scale {
+  readonly metric: string;
+}
+
+/** @param values that the column will hold: the unit suits their median */
+export function columnFor(metric: string, values: readonly number[]): MetricColumn {
+  const own = metricColumn(metric)?.unit ?? "";
+  const sizes = values.filter((value) => value > 0 && Number.isFinite(value));
+  const scale =
+    isShare(metric) || metric.startsWith("channelLoad.")
+      ? { unit: "%", perBase: 100 }
+      : fittingScale([sizes.length === 0 ? 1 : medianOf(sizes)], SCALES[own] ?? [{ unit: own, perBase: 1 }]);
+  const showsIntervals = metric === "deliveryRatio" || metric === LIFETIME || metric === "tokensPerS";
+  return { metric, title: TITLES.get(metric) ?? metric, ...scale, ...(showsIntervals && { showsIntervals }) };
+}
+
+/** An estimate as a cell. @param perBase the column's; 1 for a ratio */
+export function cellOf(estimate: Pick<Estimate, "mean" | "interval"> | undefined, perBase = 1): Cell {
+  if (estimate === undefined) return null;
+  const { mean, interval } = estimate;
+  return { value: mean * perBase, ...(interval && { low: interval.low * perBase, high: interval.high * perBase }) };
+}

@@ -1,0 +1,273 @@
+/** The tables of a comparison. */
+import type { Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
+import { wholePercent } from "../../../reports/number.ts";
+import { listWords } from "../../../reports/protocols/words.ts";
+import { lifeAssumptions } from "../../../reports/verdict/left-open.ts";
+import type { Reference } from "../../experiment/result.ts";
+import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
+import { type ComparedArm, type ComparedGroup, LIFETIME, type StudyComparison } from "../../study/comparison.ts";
+import { estimateOf, MISSED_ALARMS, ratioOf } from "../../study/quantity.ts";
+import { eventsOf } from "../../verdict/contest.ts";
+import { DELIVERED_MIN, MISSED_MAX, MISSED_MORE_MAX } from "../../verdict/service.ts";
+import { simulatedOf } from "../../verdict/spread.ts";
+import type { ArmNames } from "./arm-names.ts";
+import { cellOf, columnFor, type MetricColumn } from "./metric-column.ts";
+
+/** What tables and conclusions are made from. */
+export interface Findings {
+  readonly study: Study;
+  readonly comparison: StudyComparison;
+  readonly names: ArmNames;
+}
+
+/** An arm of a group, by its id. */
+export function armIn({ arms }: ComparedGroup, id: string): ComparedArm {
+  return arms.find(({ arm }) => arm === id)!;
+}
+
+const plain = (columns: readonly MetricColumn[]) => columns.map(({ metric: _, perBase: __, ...column }) => column);
+
+/** The main table: a row for each arm, then the ratios, for each combination of factors. */
+export function comparisonTable({ study, comparison, names }: Findings): Table {
+  const { metrics, groups } = comparison;
+  const arms = groups.flatMap((group) => group.arms);
+  const columns = metrics.map((metric) => {
+    const column = columnFor(
+      metric,
+      arms.flatMap(({ estimates }) => estimates[metric]?.mean ?? []),
+    );
+    return metric === MISSED_ALARMS ? { ...column, title: `missed ${eventsOf(arms[0].kind)}` } : column;
+  });
+  const hasCounts = arms.some(({ n }) => n !== study.seeds.length);
+  const counted = (n: number | undefined) => (hasCounts ? [n === undefined ? "" : { value: n }] : []);
+  const rowsOf = (group: ComparedGroup): readonly Row[] => [
+    ...group.arms.map((arm) => ({
+      label: names.label(arm) + (arm.failing === undefined ? "" : arm.failing === "oracle" ? " *" : " †"),
+      cells: [...columns.map(({ metric, perBase }) => cellOf(arm.estimates[metric], perBase)), ...counted(arm.n)],
+    })),
+    ...group.pairs.map(({ arm, baseline, ratios }) => ({
+      label: `${names.label(armIn(group, arm))} ÷ ${names.label(armIn(group, baseline))}`,
+      cells: [...metrics.map((metric) => cellOf(ratios[metric]) ?? ""), ...counted(ratios[comparison.primary]?.n)],
+      isRatio: true as const,
+    })),
+  ];
+  const isCapped = metrics.includes(LIFETIME) && study.arms.some((arm) => simulatedOf(arm).some(endsAtShelfLife));
+  return {
+    id: "comparison",
+    caption: "",
+    columns: [...plain(columns), ...(hasCounts ? [{ title: "n", unit: "" }] : [])],
+    groups: groups.map((group) => ({ heading: names.settings(group.factors), rows: rowsOf(group) })),
+    notes: [
+      ...(arms.some(({ failing }) => failing !== undefined && failing !== "oracle")
+        ? [`† Misses the reliability target: ${targetOf(study)}.`]
+        : []),
+      ...(arms.some(({ failing }) => failing === "oracle")
+        ? ["* Its encoder reads the ground truth, as no real node can."]
+        : []),
+      ...(isCapped ? ["Some lifetimes are capped by the battery's shelf life."] : []),
+    ],
+  };
+}
+
+/** All batteries end together at their shelf life, so the first one ended there if half of them did no later. */
+function endsAtShelfLife({ lifeDays }: Measures): boolean {
+  return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
+}
+
+function targetOf({ verdict, arms }: Study): string {
+  const { mayMiss } = verdict ?? {};
+  const events = eventsOf(arms[0].kind);
+  const aboveBest = `${100 * MISSED_MORE_MAX} points more than the best`;
+  const missed =
+    typeof mayMiss === "number"
+      ? `${Number((100 * mayMiss).toPrecision(3))} % of the ${events} missed`
+      : mayMiss === "as-the-best"
+        ? `${aboveBest} in missed ${events}`
+        : `${wholePercent(MISSED_MAX)} of the ${events} missed and ${aboveBest}`;
+  return `at least ${wholePercent(DELIVERED_MIN)} of the best PDR, and at most ${missed}`;
+}
+
+/** A table of further metrics, with the arms that have any of them; none where no arm has. */
+function metricTable(
+  { study, comparison, names }: Findings,
+  metrics: readonly string[],
+  head: Omit<Table, "columns" | "groups">,
+  isShown = (_: Arm) => true,
+): readonly Table[] {
+  const shown = study.arms.filter(isShown);
+  const estimates = new Map(
+    shown.map((arm) => [arm.id, metrics.map((metric) => estimateOf(arm, metric, comparison.method))]),
+  );
+  const columns = metrics.flatMap((metric, at) => {
+    const means = [...estimates.values()].flatMap((own) => own[at]?.mean ?? []);
+    return means.length === 0 ? [] : [{ at, column: columnFor(metric, means) }];
+  });
+  const groups = comparison.groups.flatMap(({ factors, arms }): readonly RowGroup[] => {
+    const rows = arms.flatMap((arm) => {
+      const own = estimates.get(arm.arm);
+      return own === undefined
+        ? []
+        : [{ label: names.label(arm), cells: columns.map(({ at, column }) => cellOf(own[at], column.perBase)) }];
+    });
+    return rows.length === 0 ? [] : [{ heading: names.settings(factors), rows }];
+  });
+  return columns.length === 0 ? [] : [{ ...head, columns: plain(columns.map(({ column }) => column)), groups }];
+}
+
+/** Encoding matters from this share of the energy or of the latency on, and from this time on. Own choices. */
+const LARGE_SHARE = 0.1;
+const LONG_S = 0.001;
+
+function isEncodingCostly({ acceleratorShare, encodingWakeUpS, encodingComputeS, latencyS }: Measures): boolean {
+  const workS = (encodingWakeUpS ?? 0) + (encodingComputeS ?? 0);
+  return (acceleratorShare ?? 0) >= LARGE_SHARE || workS >= Math.max(LONG_S, LARGE_SHARE * (latencyS?.mean ?? 0));
+}
+
+/** The tables that explain the main one, each only where it matters. */
+export function explainingTables(findings: Findings): readonly Table[] {
+  const { study, comparison } = findings;
+  if (comparison.primary === "tokensPerS") return [];
+  const isCostly = study.arms.some((arm) => simulatedOf(arm).some(isEncodingCostly));
+  const startsUp = (arm: Arm) =>
+    simulatedOf(arm).some((one) =>
+      [one.startupS, one.alignedShare, one.lockedShare].some((value) => typeof value === "number"),
+    );
+  const hasEnergy = comparison.metrics.includes("energyJ");
+  const assumed = hasEnergy ? lifeAssumptions(study.leavesOpen ?? []) : undefined;
+  return [
+    ...metricTable(
+      findings,
+      ["startupS", "startupBytes", "startupEnergyJ", "alignedShare", "lockedShare"],
+      {
+        id: "start-up",
+        caption: "Start-up until 95 % of the nodes are aligned and locked, and their shares at the end",
+        notes: [],
+      },
+      startsUp,
+    ),
+    ...metricTable(
+      findings,
+      ["encodingWakeUpS", "encodingComputeS", "encodingQueueingS", "networkLatencyS.mean", "acceleratorShare"],
+      { id: "latency", caption: "Mean latency by stage, and the accelerator's share of the energy", notes: [] },
+      () => isCostly,
+    ),
+    ...attributionTable(findings),
+    ...metricTable(
+      findings,
+      [
+        ...(hasEnergy ? ["lifeDays.median", "lifeAtWorstDays.firstDead", "energyWithoutIdleListeningJ"] : []),
+        ...["latencyS.p99", "detectionDelayS.p50", "staleAlarmS.max", "falseAlarms", "channelLoad.max"],
+      ],
+      {
+        id: "more",
+        caption: "More metrics",
+        notes: assumed === undefined ? [] : [assumed, "The worst case assumes the opposite."],
+        isDetail: true,
+      },
+    ),
+  ];
+}
+
+function attributionTable({ comparison: { groups, primary }, names }: Findings): readonly Table[] {
+  const split = groups.filter(({ steps }) => steps.length > 1);
+  if (split.length === 0) return [];
+  const rowsOf = (group: ComparedGroup) =>
+    group.steps.map(({ from, to, causes, ratio }) => ({
+      label: `${names.label(armIn(group, to))} ÷ ${names.label(armIn(group, from))}`,
+      cells: [listWords(causes), cellOf(ratio), { value: ratio.n }],
+    }));
+  const columns = [
+    { title: "difference", unit: "" },
+    { title: `${columnFor(primary, []).title} ratio`, unit: "", showsIntervals: true as const },
+    { title: "n", unit: "" },
+  ];
+  const rows = split.map((group) => ({ heading: names.settings(group.factors), rows: rowsOf(group) }));
+  return [
+    {
+      id: "attribution",
+      caption: "From MQTT to Resonance, one difference at a time",
+      columns,
+      groups: rows,
+      notes: [],
+      isDetail: true,
+    },
+  ];
+}
+
+const COULOMBS_PER_MAH = 3.6;
+
+/** The scenario's reference values above the simulated ones, with the ratio of each later protocol to the first. */
+export function referenceTables({ study, comparison, names }: Findings): readonly Table[] {
+  const references = (study.references ?? []).filter(({ protocol }) =>
+    study.arms.some((arm) => arm.protocol === protocol),
+  );
+  if (references.length === 0) return [];
+  const protocols = [...new Set(references.map(({ protocol }) => protocol))];
+  const metrics = [...new Set(references.flatMap(({ values }) => Object.keys(values)))];
+  const columns = metrics.map((metric) => {
+    const column = columnFor(
+      metric,
+      references.flatMap(({ values }) => values[metric] ?? []),
+    );
+    // References give a charge, and are shown as given.
+    const asCharge = { unit: "mAh", perBase: 1 / (references[0].supplyV * COULOMBS_PER_MAH) };
+    return metric === "energyJ"
+      ? { ...column, ...asCharge }
+      : metric === "bytesOnAir"
+        ? { ...column, unit: "kB", perBase: 1e-3 }
+        : column;
+  });
+  const label = ({ protocol }: Reference) => names.label({ protocol, settings: {} });
+  const published = [...Map.groupBy(references, ({ source }) => source)].map(([source, [first, ...others]]) => ({
+    heading: `Reference: ${source}`,
+    rows: [
+      ...[first, ...others].map((one) => ({
+        label: label(one),
+        cells: columns.map(({ metric, perBase }) =>
+          metric in one.values ? { value: one.values[metric] * perBase } : null,
+        ),
+      })),
+      ...others.map((one) => ({
+        label: `${label(one)} ÷ ${label(first)}`,
+        cells: metrics
+          .map((metric) => one.values[metric] / first.values[metric])
+          .map((value) => (Number.isFinite(value) ? { value } : "")),
+        isRatio: true as const,
+      })),
+    ],
+  }));
+  const byId = new Map(study.arms.map((arm) => [arm.id, arm]));
+  const kinds = new Set(study.arms.filter(({ protocol }) => protocols.includes(protocol)).map(({ kind }) => kind));
+  const simulated = comparison.groups.map(({ factors, arms }) => {
+    const own = arms.filter(({ kind }) => kinds.has(kind));
+    const first = own.find(({ protocol }) => protocol === protocols[0]);
+    const others = first === undefined ? [] : own.filter(({ protocol }) => protocol !== first.protocol);
+    return {
+      heading: ["Simulated", names.settings(factors)].filter((part) => part !== "").join(": "),
+      rows: [
+        ...own.map((arm) => ({
+          label: names.label(arm),
+          cells: columns.map(({ metric, perBase }) =>
+            cellOf(estimateOf(byId.get(arm.arm)!, metric, comparison.method), perBase),
+          ),
+        })),
+        ...others.map((arm) => ({
+          label: `${names.label(arm)} ÷ ${names.label(first!)}`,
+          cells: metrics.map(
+            (metric) => cellOf(ratioOf(byId.get(arm.arm)!, byId.get(first!.arm)!, metric, comparison.method)) ?? "",
+          ),
+          isRatio: true as const,
+        })),
+      ],
+    };
+  });
+  return [
+    {
+      id: "references",
+      caption: "Reference values beside simulated ones",
+      columns: plain(columns),
+      groups: [...published, ...simulated],
+      notes: [],
+    },
+  ];
+}

@@ -1,0 +1,176 @@
+/** The comparison of a study's protocols, as data: estimates for each arm, ratios to MQTT, and what causes them. */
+import type { Arm, Parameters, Study } from "../experiment/sweep/study.ts";
+import { familyOf } from "../verdict/contest.ts";
+import { type Kind, kindOf } from "../verdict/need.ts";
+import { bestOf, type Failing, failingOf, serviceIn } from "../verdict/service.ts";
+import { simulatedOf } from "../verdict/spread.ts";
+import { type Step, stepsBetween } from "./attribution.ts";
+import { type Estimate, type IntervalMethod, methodOf } from "./estimate.ts";
+import { estimateOf, MISSED_ALARMS, ratioOf } from "./quantity.ts";
+
+/** Estimates by the path of their metric; a metric that is not defined is left out. */
+export type Estimates = { readonly [metric: string]: Estimate | undefined };
+
+export interface ComparedArm {
+  /** The arm's id in the study. */
+  readonly arm: string;
+  readonly protocol: string;
+  readonly kind: string;
+  /** The swept settings that are its own. */
+  readonly settings: Parameters;
+  /** Seeds that it was simulated with. */
+  readonly n: number;
+  readonly estimates: Estimates;
+  /** Why it misses the reliability target, by its totals; `oracle`: it reads the ground truth. Left out where it meets it. */
+  readonly failing?: Failing | "oracle";
+}
+
+/** One arm divided by another, paired by seed. */
+export interface ComparedPair {
+  readonly arm: string;
+  readonly baseline: string;
+  readonly ratios: Estimates;
+}
+
+/** The arms that share the values of all factors. */
+export interface ComparedGroup {
+  readonly factors: Parameters;
+  readonly arms: readonly ComparedArm[];
+  /** Ids of the arms, from the best mean of the primary metric to the worst; those that miss the target last. */
+  readonly ranking: readonly string[];
+  /** Resonance against MQTT, its best arm first; where either is missing, the best arm against the second. */
+  readonly pairs: readonly ComparedPair[];
+  /** From MQTT to Resonance's best arm; empty where either is missing. */
+  readonly steps: readonly Step[];
+}
+
+export interface StudyComparison {
+  readonly method: IntervalMethod;
+  /** The table's metrics, in its order. */
+  readonly metrics: readonly string[];
+  /** The metric by which protocols are ranked. */
+  readonly primary: string;
+  readonly isMoreBetter: boolean;
+  readonly groups: readonly ComparedGroup[];
+}
+
+export const LIFETIME = "lifeDays.firstDead";
+
+const TRAFFIC = ["transmissions", "bytesOnAir", "deliveryRatio", "latencyS.p50"];
+const INFERENCE = ["tokensPerS", "firstTokenS.p50", "answerS", "answerTokenJ", "bytesOnAir"];
+
+/** Where nodes died during the run, their energy says nothing: the dead draw none. */
+const PRIMARY: { readonly [kind in Kind]: string } = {
+  firstBattery: LIFETIME,
+  batteries: LIFETIME,
+  power: LIFETIME,
+  energy: "energyJ",
+  bytes: "bytesOnAir",
+  tokenTime: "tokensPerS",
+};
+
+/** So many arms of Resonance get a row of ratios; of more, only the best. Own choice. */
+const PAIRS_MAX = 3;
+
+/** Compares all arms of a study that have results. No seed is set aside for choosing settings. */
+export function compareStudy(study: Study): StudyComparison {
+  const method = methodOf(study);
+  const kind = kindOf(study);
+  const primary = PRIMARY[kind];
+  const isMoreBetter = primary === LIFETIME || primary === "tokensPerS";
+  // Links on which transmissions take no time cost no energy.
+  const metrics =
+    kind === "tokenTime" ? INFERENCE : [...TRAFFIC, ...(kind === "bytes" ? [] : ["energyJ", LIFETIME]), MISSED_ALARMS];
+  const estimates = (of: (metric: string) => Estimate | undefined): Estimates =>
+    Object.fromEntries(
+      metrics.flatMap((metric) => [[metric, of(metric)] as const].filter(([, one]) => one !== undefined)),
+    );
+
+  const groups = groupsOf(study).map(({ factors, arms }): ComparedGroup => {
+    const services = new Map(arms.map((arm) => [arm, serviceIn(arm)]));
+    const best = bestOf(arms.filter(({ readsTruth }) => !readsTruth).map((arm) => services.get(arm)!));
+    const compared = new Map(
+      arms.map((arm): [Arm, ComparedArm] => {
+        const failing = arm.readsTruth ? "oracle" : failingOf(services.get(arm)!, best, study.verdict?.mayMiss);
+        const settings = Object.fromEntries(Object.entries(parametersOf(arm)).filter(([path]) => !(path in factors)));
+        const own = estimates((metric) => estimateOf(arm, metric, method));
+        const { id, protocol, kind } = arm;
+        return [
+          arm,
+          {
+            arm: id,
+            protocol,
+            kind,
+            settings,
+            n: simulatedOf(arm).length,
+            estimates: own,
+            ...(failing && { failing }),
+          },
+        ];
+      }),
+    );
+    const rank = (arm: Arm) => {
+      const { failing, estimates } = compared.get(arm)!;
+      const value = estimates[primary]?.mean;
+      const standing = failing === undefined ? 0 : failing === "oracle" || failing === "silent" ? 2 : 1;
+      return [standing, value === undefined ? Number.POSITIVE_INFINITY : isMoreBetter ? -value : value] as const;
+    };
+    const ranked = arms.toSorted((a, b) => rank(a)[0] - rank(b)[0] || rank(a)[1] - rank(b)[1] || 0);
+    const mqtt = baselineIn(arms, ranked);
+    const resonances = ranked.filter(({ kind }) => familyOf(kind) === "Resonance");
+    const isVersus = mqtt !== undefined && resonances.length > 0;
+    const pairs = isVersus
+      ? resonances.slice(0, resonances.length > PAIRS_MAX ? 1 : PAIRS_MAX).map((arm) => [arm, mqtt])
+      : ranked.length > 1
+        ? [[ranked[0], ranked[1]]]
+        : [];
+    return {
+      factors,
+      arms: [...compared.values()],
+      ranking: ranked.map(({ id }) => id),
+      pairs: pairs.map(([arm, baseline]) => ({
+        arm: arm.id,
+        baseline: baseline.id,
+        ratios: estimates((metric) => ratioOf(arm, baseline, metric, method)),
+      })),
+      steps: isVersus ? stepsBetween(mqtt, resonances[0], arms, primary, method) : [],
+    };
+  });
+  const isDefined = (metric: string) => groups.some(({ arms }) => arms.some(({ estimates }) => metric in estimates));
+  return { method, metrics: metrics.filter(isDefined), primary, isMoreBetter, groups };
+}
+
+/** The scenario's first MQTT protocol that sends every reading, else its first of any kind; at its best setting. */
+function baselineIn(arms: readonly Arm[], ranked: readonly Arm[]): Arm | undefined {
+  const first = arms.find(({ kind }) => kind === "mqtt") ?? arms.find(({ kind }) => familyOf(kind) === "MQTT");
+  return ranked.find(({ protocol }) => protocol === first?.protocol);
+}
+
+/** All swept settings that an arm reads. */
+export function parametersOf({ circumstances, choices }: Pick<Arm, "circumstances" | "choices">): Parameters {
+  return { ...circumstances, ...choices };
+}
+
+/**
+ * Factors are the swept settings that all protocols share. Where one protocol is compared with itself, there are none: its
+ * settings are the rows.
+ */
+function groupsOf({
+  arms: all,
+  axes,
+}: Study): readonly { readonly factors: Parameters; readonly arms: readonly Arm[] }[] {
+  const arms = all.filter((arm) => simulatedOf(arm).length > 0);
+  const protocols = [...new Set(all.map(({ protocol }) => protocol))];
+  const paths = axes
+    .filter(({ steps }) => steps.length > 1)
+    .flatMap((axis) => axis.paths)
+    .filter(
+      (path) =>
+        protocols.length > 1 && !path.startsWith("protocols.") && arms.every((arm) => path in parametersOf(arm)),
+    );
+  const factorsOf = (arm: Arm) => Object.fromEntries(paths.map((path) => [path, parametersOf(arm)[path]]));
+  return [...Map.groupBy(arms, (arm) => JSON.stringify(factorsOf(arm))).values()].map((own) => ({
+    factors: factorsOf(own[0]),
+    arms: own.toSorted((a, b) => protocols.indexOf(a.protocol) - protocols.indexOf(b.protocol)),
+  }));
+}

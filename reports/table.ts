@@ -1,38 +1,28 @@
 /** A result as a table for terminals: protocols side by side, ratios to one of them. */
 import type { RunResult } from "../src/experiment/result.ts";
 import { type Column, columnBlocks, GAP } from "./columns.ts";
-import { expectationLines } from "./expectations.ts";
-import { factsOf, notesOf, warningsOf } from "./notes.ts";
+import { notesOf } from "./notes.ts";
 import { NOT_AVAILABLE } from "./number.ts";
 import type { Row } from "./row-maker.ts";
 import { type Comparison, compare } from "./rows.ts";
 import { cut, padEnd, padStart, printable, type Style, type TableOptions, terminalOf, widthOf, wrap } from "./text.ts";
-import { runAnswerOf } from "./verdict/run.ts";
 
 /** Below this nothing readable fits; wider lines are then left to the terminal. */
 const NARROWEST = 40;
 const WIDEST = 160;
 
-/** The whole result as text, ending with a newline. */
-export function renderTable(result: RunResult, options: TableOptions = {}): string {
+/** Notes on the settings, every metric, digests and assumptions, ending with a newline. */
+export function metricsText(result: RunResult, options: TableOptions = {}): string {
   const { width: wanted, style } = terminalOf(options);
   const width = Math.min(Math.max(wanted, NARROWEST), WIDEST);
   const comparison = compare(result);
-  const lines = [...header(result, width, style), ...body(comparison, width, style), ...footer(result, width, style)];
-  return `${lines.join("\n")}\n`;
-}
-
-function header(result: RunResult, width: number, style: Style): readonly string[] {
   const notes = notesOf(result).flatMap((note) => wrap(printable(note), width, "  "));
-  const { headline, certainty } = runAnswerOf(result);
-  return [
-    ...wrap(printable(result.scenario), width).map(style.bold),
-    ...wrap(factsOf(result).join(" · "), width),
-    "",
-    ...wrap(printable(`Verdict: ${headline} ${certainty}`), width),
-    "",
-    ...notes,
+  const lines = [
+    ...(notes.length === 0 ? [] : ["", ...notes]),
+    ...body(comparison, width, style),
+    ...footer(result, width, style),
   ];
+  return `${lines.join("\n")}\n`;
 }
 
 function body(comparison: Comparison, width: number, style: Style): readonly string[] {
@@ -70,9 +60,6 @@ function footer(result: RunResult, width: number, style: Style): readonly string
     "",
     style.bold("Digest (the same on every machine)"),
     ...digests,
-    ...sentences("What went wrong", result.happened ?? [], width, style),
-    ...sentences("Expectations", expectationLines(result), width, style),
-    ...sentences("Warnings", warningsOf(result), width, style),
     ...sentences("Assumptions", result.assumptions, width, style),
   ];
 }

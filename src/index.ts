@@ -5,9 +5,7 @@
  * {@link FolderError}, {@link StoreError}, {@link QuestionError}. Anything else that is thrown is a fault of this library.
  */
 
-export { renderMarkdown } from "../reports/markdown.ts";
 export type { StudyAdvice } from "../reports/study/advice.ts";
-export { renderTable } from "../reports/table.ts";
 export type { TableOptions } from "../reports/text.ts";
 export { type Verdict, verdictOf } from "../reports/verdict/run.ts";
 export { type Explained, QuestionError } from "./experiment/explain/explain.ts";
@@ -37,6 +35,7 @@ export {
   type TableName,
 } from "./experiment/tables/description.ts";
 export { VERSION } from "./experiment/version.ts";
+export { renderMarkdown, renderTable } from "./features/compare/run-text.ts";
 export type { AdviseOptions, AdviseProgress, RadioComparison } from "./library/advise/log-advice.ts";
 export { type AdviceOn, advise } from "./library/advise.ts";
 export { type ExplainOptions, explain } from "./library/explain.ts";

@@ -17,12 +17,10 @@ export function answerDetailsHtml({ tables, sections }: Answer): Html {
   const part = (title: string, body: Html, isDetail?: true) =>
     isDetail ? html`<details><summary>${title}</summary>${body}</details>` : html`<h2>${title}</h2>${body}`;
   const parts = [
-    ...tables
-      .slice(1)
-      .map((table) => ({
-        ...table,
-        markup: part(table.caption, tableHtml({ ...table, caption: "" }), table.isDetail),
-      })),
+    ...tables.slice(1).map((table) => ({
+      ...table,
+      markup: part(table.caption, tableHtml({ ...table, caption: "" }), table.isDetail),
+    })),
     ...sections.map((one) => ({ ...one, markup: part(one.title, bullets(one.lines), one.isDetail) })),
   ].toSorted((a, b) => Number(a.isDetail ?? false) - Number(b.isDetail ?? false));
   return parts.length === 0 ? html`` : html`<section class="answer">${parts.map(({ markup }) => markup)}</section>`;

@@ -3,7 +3,6 @@ import type { Measures } from "../../src/experiment/sweep/study.ts";
 import { simulatedOf, typicalOf } from "../../src/verdict/spread.ts";
 import { fewDigits, fittingScale, NOT_AVAILABLE, type Scale } from "../number.ts";
 import { ENERGY, TIME } from "../row-maker.ts";
-import { columnLines, type Style } from "../text.ts";
 import { columnOf, type TableColumn } from "./columns.ts";
 import { bytesWords } from "./gauge.ts";
 import type { Summary } from "./summary.ts";
@@ -63,14 +62,4 @@ export function detailTables(rows: readonly Summary[], all = rows): readonly Det
     { caption: "Start-up, until 95 % of the nodes are aligned and locked", rows: starting, columns: STARTUP },
   ];
   return tables.filter((table) => table.rows.length > 0);
-}
-
-/** The same for terminals, each after an empty line. */
-export function detailLines(rows: readonly Summary[], style: Style, all = rows): readonly string[] {
-  const names: TableColumn = { title: "", isText: true, cell: ({ label }) => label };
-  return detailTables(rows, all).flatMap((table) => [
-    "",
-    `${table.caption}:`,
-    ...columnLines([names, ...table.columns], table.rows, style.dim),
-  ]);
 }

@@ -13,6 +13,10 @@ protocols:
   mqtt: { decimals: 2 } # as the benchmark writes 50.23
   deadband: { delta: 5 Hz }
   resonance-oracle: { kind: resonance, threshold: 0.35, route: tree, encoder: { kind: oracle-label } }
+  resonance: { threshold: 0.35, route: tree }
+references:
+  - { protocol: mqtt, source: &readme "nick-yudin/resonance-protocol, the benchmark's README", messages: 12000, bytes: 1500 kB, charge: 75 mAh, lifetime: 1.1 d }
+  - { protocol: resonance-oracle, source: *readme, messages: 120, bytes: 180 kB, charge: 7.2 mAh, lifetime: 11.6 d }
 sweep:
   radio.listening: [{ kind: always-on }, { kind: lpl, interval: 125 ms }, { kind: lpl, interval: 1 s }]
 repeat: { seeds: 8 }

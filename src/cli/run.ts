@@ -133,7 +133,7 @@ const runOnly = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: 
   yield* tellLooks(outcome);
   if (form === "short")
     yield* complain(
-      "All figures: --full. A page with charts: --out FOLDER. More worlds, until it is certain: `resonance sweep FILE --until certain`.",
+      "All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.",
     );
   if (form === "full") yield* complain("Nothing was written: --out FOLDER adds a page with charts, and tables.");
   yield* foundRight(job, outcome);
@@ -198,13 +198,11 @@ async function showerOf(form: Form) {
   }
   const { faultText } = await import("../../reports/faults/text.ts");
   if (form === "markdown") {
-    const { renderMarkdown } = await import("../../reports/markdown.ts");
+    const { renderMarkdown } = await import("../features/compare/run-text.ts");
     return ({ result }: Outcome) => print(renderMarkdown(result) + faultText(result.broken));
   }
-  const render =
-    form === "full"
-      ? (await import("../../reports/table.ts")).renderTable
-      : (await import("../../reports/in-short.ts")).renderInShort;
+  const { renderInShort, renderTable } = await import("../features/compare/run-text.ts");
+  const render = form === "full" ? renderTable : renderInShort;
   return ({ result }: Outcome) =>
     Effect.flatMap(shown, (terminal) => print(render(result, terminal) + faultText(result.broken)));
 }

@@ -29,10 +29,10 @@ export const studyPageIn = Effect.fnUntraced(function* (folder: string, study: S
   return told;
 });
 
-/** Prints the verdict for people. */
-export const printVerdict = ({ view }: Told): Effect.Effect<void, Failure> =>
+/** Prints the comparison table and its conclusion. */
+export const printVerdict = ({ answer, view }: Told, { isFull = false } = {}): Effect.Effect<void, Failure> =>
   Effect.gen(function* () {
-    const { studyInShort } = yield* Effect.promise(() => import("../../reports/study/in-short.ts"));
+    const { answerText } = yield* Effect.promise(() => import("../../reports/answer/terminal.ts"));
     const { faultText } = yield* Effect.promise(() => import("../../reports/faults/text.ts"));
-    yield* print(studyInShort(view, yield* shown) + faultText(view.broken));
+    yield* print(answerText(answer, { ...(yield* shown), isFull }) + faultText(view.broken));
   });

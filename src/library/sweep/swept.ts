@@ -50,11 +50,11 @@ function isEnough(study: Study): boolean {
 
 /** The same study with what common faults do to its best protocols: a few of its worlds again. @throws as {@link swept} */
 export async function withFaults(
-  { verdict, view }: Told,
+  { verdict, view, answer }: Told,
   request: StudyRequest,
   folder: string,
   { onNotes: _, ...options }: SweepListeners,
 ): Promise<Told> {
   const broken = await brokenStudy(view, request, { folder, code: await codeIdentity(), ...options });
-  return { verdict, view: { ...view, broken } };
+  return { verdict, answer, view: { ...view, broken } };
 }

@@ -1,10 +1,13 @@
 /** What a study comes to: a verdict, a view for people, and plain data for programs. */
+import type { Answer as ShownAnswer } from "../../../reports/answer/answer.ts";
 import { flipData } from "../../../reports/study/flip/view.ts";
 import { type StudyView, viewOf } from "../../../reports/study/view.ts";
 import type { Saving } from "../../../reports/verdict/savings.ts";
 import { type WordedVerdict, worded } from "../../../reports/verdict/worded.ts";
 import type { FaultsTold } from "../../experiment/common-faults/told.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
+import { sweepAnswer } from "../../features/compare/sweep-answer.ts";
+import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import { answerOf } from "../../verdict/answer.ts";
 import type { Answer } from "../../verdict/claim.ts";
 import type { StudyExpectation } from "../../verdict/expectations.ts";
@@ -17,6 +20,7 @@ import { faultsIn } from "./kept-faults.ts";
 export interface Told {
   readonly verdict: Verdict;
   readonly view: StudyView;
+  readonly answer: ShownAnswer;
 }
 
 /** All that is known of a study: what `resonance sweep --json` prints. */
@@ -35,6 +39,10 @@ export interface StudyResult {
   readonly flip?: ReturnType<typeof flipData>;
   /** What happens to the best protocols if something breaks; left out where that was not tried. */
   readonly broken?: FaultsTold;
+  /** Estimates with their intervals for every protocol and setting, and their ratios to MQTT. */
+  readonly comparison: StudyComparison;
+  /** The tables and sentences that are printed of them. */
+  readonly report: ShownAnswer;
   /** Every result, by protocol, settings and seed. */
   readonly study: Study;
 }
@@ -47,11 +55,12 @@ export function toldOf(folder: string, whole: Study): Told {
   const { study, advice } = adviceIn(folder, whole);
   const verdict = verdictOfStudy(whole, { isSpent: true });
   const view = viewOf(study, verdict, advice);
-  return { verdict, view: { ...view, broken: faultsIn(folder, view) ?? view.broken } };
+  const answer = sweepAnswer(study, verdict, view);
+  return { verdict, answer, view: { ...view, broken: faultsIn(folder, view) ?? view.broken } };
 }
 
 /** All that is known, as plain data. @param study with all of its results */
-export function resultOf({ verdict, view }: Told, study: Study): StudyResult {
+export function resultOf({ verdict, view, answer }: Told, study: Study): StudyResult {
   const { savings, silence, flip, expectations, broken } = view;
   return {
     verdict: worded(view.study, verdict),
@@ -61,6 +70,8 @@ export function resultOf({ verdict, view }: Told, study: Study): StudyResult {
     ...(study.expect && { expectations }),
     ...(flip && { flip: flipData(flip) }),
     ...(broken && { broken }),
+    comparison: compareStudy(study),
+    report: answer,
     study,
   };
 }

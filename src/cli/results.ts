@@ -5,18 +5,19 @@ import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import type { Form } from "../library/sweep/export/forms.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
-import { argument, optional, textFlag } from "./scenario-options.ts";
+import { argument, optional, switchFlag, textFlag } from "./scenario-options.ts";
 import { complain, printAll } from "./terminal.ts";
 
 const folder = argument("folder", "A folder that `resonance sweep` has written");
 const names = ["csv", "json", "parquet"] as const satisfies readonly Form[];
 const format = optional(Flag.Literals("format", names), "Format (default: that of the name of --out, else csv)");
 const out = textFlag("out", "file", "Write them to this file instead of printing them");
+const distinct = switchFlag("distinct", "One row per simulation; settings that do not apply to it are left empty");
 
 export const results = Command.make(
   "results",
-  { folder, format, out },
-  Effect.fnUntraced(function* ({ folder, format, out: file }) {
+  { folder, format, out, distinct },
+  Effect.fnUntraced(function* ({ folder, format, out: file, distinct }) {
     const ending = names.find((name) => extname(file ?? "").toLowerCase() === `.${name}`);
     const form = format ?? ending ?? "csv";
     if (form === "parquet" && file === undefined && process.stdout.isTTY)
@@ -27,19 +28,24 @@ export const results = Command.make(
       Effect.fnUntraced(function* (store) {
         const { listResults } = yield* Effect.promise(() => import("../experiment/sweep/result-list.ts"));
         const { FORMS } = yield* Effect.promise(() => import("../library/sweep/export/forms.ts"));
-        const list = yield* attempt(async () => listResults(store));
+        const list = yield* attempt(async () => listResults(store, distinct));
         const pieces = FORMS[form](list);
         if (file === undefined) yield* printAll(pieces);
         else if (resolve(file) === resolve(store.path))
           return yield* wrongInput(`--out ${file} is the file that holds the results: name another.`);
         else yield* written(file, pieces);
         yield* complain(...list.leftOut);
+        if (list.repeats > 0) yield* complain(repeatsNote(list.repeats));
         if (list.damaged !== undefined) return yield* wrongResult(list.damaged);
       }),
       (store) => Effect.sync(() => store.close()),
     );
   }),
 ).pipe(Command.withDescription("List every result of a sweep: settings, seed, protocol and all metrics"));
+
+function repeatsNote(rows: number): string {
+  return `Repeated rows: ${rows}. A simulation is listed in every cell that it applies to, so standard errors over these rows are too small. Use --distinct, or the column "simulation".`;
+}
 
 /** Writes a file, whole or not at all. */
 function written(file: string, pieces: Iterable<string | Uint8Array>): Effect.Effect<void, Failure> {

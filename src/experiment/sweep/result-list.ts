@@ -2,8 +2,10 @@
  * A sweep's results one by one, in an order that depends on nothing but the plan: by cell, seed and protocol. They are read a
  * block at a time: memory does not grow with their number, and a sweep that is going on can write between two blocks.
  */
+import { createHash } from "node:crypto";
 import { METRICS, type MetricName } from "../metrics/catalogue.ts";
 import { METRIC_COLUMNS, type MetricColumn, metricColumn } from "../metrics/columns.ts";
+import { parametersByArm } from "./arms.ts";
 import { DamagedResultsError } from "./damaged-results.ts";
 import { listResultsAhead } from "./dropped.ts";
 import { plannedIn, STUDY } from "./planned.ts";
@@ -25,6 +27,8 @@ export interface ListedResult {
   readonly failure: string | null;
   /** One for each of the list's metrics; NaN where undefined. Flags are 1 or 0. */
   readonly numbers: Float64Array;
+  /** Identifies the run: equal in all rows that repeat it. */
+  readonly simulation: string;
 }
 
 /** A number of a metric, as a column. */
@@ -46,6 +50,8 @@ export interface ResultList {
   readonly leftOut: readonly string[];
   /** Once they are listed: a sentence on results that are not as they were written; `undefined` where all are. */
   readonly damaged: string | undefined;
+  /** Once they are listed: how many rows repeat the simulation of an earlier row. */
+  readonly repeats: number;
   results(): Iterable<ListedResult>;
 }
 
@@ -60,20 +66,23 @@ const IS_IN_STUDY = `(NOT EXISTS (SELECT 1 FROM about WHERE name = '${STUDY}')
 const DAMAGED = "The stored result is damaged. Run the same sweep again: it is simulated again.";
 /** Results read at once: some megabytes. */
 const BLOCK = 1000;
+/** 64 bits: the chance of a collision among a million simulations is 3 in 100 million. */
+const ID_DIGITS = 16;
 
 /**
  * Lists the results that the plan's code has given for the plan.
+ * @param isDistinct lists each simulation once, under its first cell, with `null` for the settings that do not apply to it
  * @throws SweepStoreError where nothing was planned, or the file is damaged
  */
-export function listResults(store: SweepStore): ResultList {
+export function listResults(store: SweepStore, isDistinct = false): ResultList {
   try {
-    return listOf(store);
+    return listOf(store, isDistinct);
   } catch (error) {
     throw aboutDamage(error, store.path);
   }
 }
 
-function listOf(store: SweepStore): ResultList {
+function listOf(store: SweepStore, isDistinct: boolean): ResultList {
   const planned = plannedIn(store);
   if (planned === undefined) throw new SweepStoreError(`${store.path} has no plan yet: run \`resonance sweep\` again.`);
   checkPlan(store);
@@ -81,6 +90,7 @@ function listOf(store: SweepStore): ResultList {
   listResultsAhead(store, planned.code, seeds, dropped);
   const places = placesOf(store.columnNames());
   const damaged: number[] = [];
+  const tally = { damaged, repeats: 0 };
   return {
     parameters: parametersIn(store),
     metrics: places.map(({ metric }) => metric),
@@ -88,10 +98,14 @@ function listOf(store: SweepStore): ResultList {
     get damaged() {
       return damaged.length === 0 ? undefined : new DamagedResultsError(store, damaged).message;
     },
+    get repeats() {
+      return tally.repeats;
+    },
     *results() {
       damaged.length = 0;
+      tally.repeats = 0;
       try {
-        yield* results(store, planned.code, places, damaged);
+        yield* results(store, planned.code, places, isDistinct, tally);
       } catch (error) {
         throw aboutDamage(error, store.path);
       }
@@ -144,18 +158,23 @@ function* results(
   store: SweepStore,
   code: string,
   places: readonly Place[],
-  damaged: number[],
+  isDistinct: boolean,
+  tally: { readonly damaged: number[]; repeats: number },
 ): Generator<ListedResult> {
   const { cells, seeds, armsMax } = orderIn(store);
   const codeId = store.statement("SELECT id FROM codes WHERE code = ?").get(code)?.id;
   if (codeId === undefined) return;
   const seedsStep = Math.max(1, Math.floor(BLOCK / armsMax));
   const cellsStep = Math.max(1, Math.floor(BLOCK / armsMax / Math.max(1, seeds)));
+  const applicable = isDistinct ? applicableSettings(store) : undefined;
+  const isRepeat = "EXISTS (SELECT 1 FROM cell_arms e WHERE e.arm = m.arm AND (e.cell, e.place) < (m.cell, m.place))";
   const block = store.statement(`
-    SELECT m.cell, o.seed, m.protocol, a.kind, r.id, r.arm, r.digest, r.failure, r.metrics, ${store.sum} sum
+    SELECT m.cell, o.seed, m.protocol, a.kind, r.id, r.arm, r.digest, r.failure, r.metrics, ${store.sum} sum,
+      a.key, ${isRepeat} is_repeat
     FROM cell_arms m CROSS JOIN seed_order o CROSS JOIN results r ON r.code = ? AND r.seed = o.id AND r.arm = m.arm
       JOIN arms a ON a.id = m.arm
     WHERE m.cell BETWEEN ? AND ? AND o.place BETWEEN ? AND ? AND r.id NOT IN (SELECT id FROM temp.ahead)
+      ${isDistinct ? `AND NOT ${isRepeat}` : ""}
     ORDER BY m.cell, o.place, m.place`);
   const parametersOf = store.statement("SELECT parameters FROM cells WHERE id = ?");
   let [cell, parameters]: [number, Settings] = [-1, {}];
@@ -167,20 +186,36 @@ function* results(
           parameters = parametersFrom(parametersOf.get(cell)!.parameters);
         }
         const { failure, numbers } =
-          row.failure === null ? numbersIn(row, places, damaged) : nothing(row.failure, places);
+          row.failure === null ? numbersIn(row, places, tally.damaged) : nothing(row.failure, places);
+        tally.repeats += Number(row.is_repeat);
         yield {
           cell,
-          parameters,
+          parameters: applicable?.(Number(row.arm), parameters) ?? parameters,
           seed: String(row.seed),
           protocol: String(row.protocol),
           kind: String(row.kind),
           digest: failure === null ? String(row.digest) : null,
           failure,
           numbers,
+          simulation: createHash("sha256").update(`${row.key}\n${row.seed}`).digest("hex").slice(0, ID_DIGITS),
         };
       }
     }
   }
+}
+
+/** Returns a function that empties the settings of a cell which an arm does not depend on. */
+function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) => Settings {
+  const rows = store.statement(`SELECT m.arm, m.protocol, c.parameters FROM cell_arms m JOIN cells c ON c.id = m.cell
+    ORDER BY m.cell, m.place`);
+  const byArm = parametersByArm(
+    rows.all().map(({ arm, protocol, parameters }) => ({
+      arm: Number(arm),
+      protocol: String(protocol),
+      parameters: () => parametersFrom(parameters),
+    })),
+  );
+  return (arm, ofCell) => Object.fromEntries(Object.keys(ofCell).map((path) => [path, byArm.get(arm)![path] ?? null]));
 }
 
 /**

@@ -20,8 +20,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 let files = 0;
 const place = () => join(folder, `${++files}.sqlite`);
 
-const exported = (store, form) =>
-  Buffer.concat([...FORMS[form](listResults(store))].map((piece) => Buffer.from(piece)));
+const exported = (store, form, isDistinct = false) =>
+  Buffer.concat([...FORMS[form](listResults(store, isDistinct))].map((piece) => Buffer.from(piece)));
 const rowsOf = (store) => JSON.parse(exported(store, "json").toString());
 const tableOf = (store) => parse(exported(store, "csv"), { columns: true });
 
@@ -94,6 +94,25 @@ describe("the list of a sweep's results", () => {
     const words = rows.map((row) => Object.values(row).map((value) => String(value ?? "")));
     expect(tableOf(store).map(Object.values)).toEqual(words);
     expect(bytes.toString("latin1")).toContain('"energyJ":{"doc":');
+    store.close();
+  });
+
+  it("identifies simulations, and lists each once on request, in every format", async () => {
+    const store = await madeStore(place(), madeCells(3), madeSeeds(2), mqttMetrics);
+    const all = rowsOf(store);
+    expect(Object.keys(tableOf(store)[0])).toEqual(Object.keys(all[0]));
+    expect(Object.keys(all[0]).at(-1)).toBe("simulation");
+    const list = listResults(store);
+    expect([[...list.results()].length, list.repeats]).toEqual([12, 4]);
+    const rows = JSON.parse(exported(store, "json", true).toString());
+    expect(rows).toHaveLength(8);
+    expect(rows.map((row) => row.simulation)).toEqual([...new Set(all.map((row) => row.simulation))]);
+    const kept = all.filter((row) => row.protocol !== "mqtt" || row.cell === 0);
+    const emptied = { "protocols.resonance.threshold": null };
+    expect(rows).toEqual(kept.map((row) => (row.protocol === "mqtt" ? { ...row, ...emptied } : row)));
+    expect(await parquetReadObjects({ file: new Uint8Array(exported(store, "parquet", true)).buffer })).toEqual(rows);
+    const words = rows.map((row) => Object.values(row).map((value) => String(value ?? "")));
+    expect(parse(exported(store, "csv", true)).slice(1)).toEqual(words);
     store.close();
   });
 
@@ -171,7 +190,13 @@ describe("resonance results", () => {
     const csv = exported(store, "csv").toString();
     const parquet = exported(store, "parquet");
     store.close();
-    expect(await called("results", place)).toEqual({ code: 0, stdout: csv, stderr: "" });
+    expect(await called("results", place)).toEqual({
+      code: 0,
+      stdout: csv,
+      stderr: expect.stringContaining("--distinct"),
+    });
+    const distinct = await called("results", place, "--distinct");
+    expect([distinct.code, distinct.stderr, parse(distinct.stdout, { columns: true }).length]).toEqual([0, "", 6]);
     const file = join(place, "new/all.parquet");
     expect(await called("results", place, "--out", file)).toMatchObject({ code: 0, stdout: "" });
     expect(readFileSync(file).equals(parquet)).toBe(true);

@@ -10,3 +10,8 @@ export const COLUMNS_AFTER = {
   digest: "Digest over what can be observed: equal on every machine.",
   failure: "Why there are no numbers; undefined where the simulation ended well.",
 } as const;
+
+/** Columns after the metrics, so that the other columns keep their positions. */
+export const COLUMNS_LAST = {
+  simulation: "Identifies the run: rows with the same value are one simulation, not independent samples.",
+} as const;

@@ -1,7 +1,7 @@
 /** The forms in which a sweep's results can be had. */
 import { cellText } from "../../../../reports/study/csv.ts";
 import type { ListedMetric, ListedResult, ResultList } from "../../../experiment/sweep/result-list.ts";
-import { COLUMNS_AFTER, COLUMNS_BEFORE } from "./columns.ts";
+import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 import { parquetOfResults } from "./parquet.ts";
 
 /** Each makes a file piece by piece: the same bytes for the same results, in whatever order they arrived. */
@@ -19,13 +19,20 @@ export const PIECE = 1 << 18;
 /** A sweep's results as CSV (RFC 4180), a piece at a time. */
 export function* csvOfResults({ parameters, metrics, results }: ResultList): Generator<string> {
   const [settings, paths] = [parameters, metrics].map((columns) => columns.map(({ path }) => path));
-  const names = [...Object.keys(COLUMNS_BEFORE), ...settings!, ...Object.keys(COLUMNS_AFTER), ...paths!];
+  const names = [
+    ...Object.keys(COLUMNS_BEFORE),
+    ...settings!,
+    ...Object.keys(COLUMNS_AFTER),
+    ...paths!,
+    ...Object.keys(COLUMNS_LAST),
+  ];
   let piece = `${names.map(cellText).join(",")}\r\n`;
-  let [cell, beginning] = [-1, ""];
+  let last: ListedResult | undefined;
+  let beginning = "";
   for (const result of results()) {
-    if (result.cell !== cell) {
-      cell = result.cell;
-      beginning = [cell, ...settings!.map((path) => result.parameters[path])].map(cellText).join(",");
+    if (result.cell !== last?.cell || result.parameters !== last.parameters) {
+      last = result;
+      beginning = [result.cell, ...settings!.map((path) => result.parameters[path])].map(cellText).join(",");
     }
     piece += beginning + restOf(result, metrics);
     if (piece.length < PIECE) continue;
@@ -42,7 +49,7 @@ function restOf({ numbers, ...words }: ListedResult, metrics: readonly ListedMet
     const number = numbers[i]!;
     rest += `,${metrics[i]!.isFlag && !Number.isNaN(number) ? number === 1 : cellText(number)}`;
   }
-  return `${rest}\r\n`;
+  return `${rest},${words.simulation}\r\n`;
 }
 
 /** A sweep's results as one JSON document: a list of flat objects, each on a line of its own, a piece at a time. */
@@ -73,5 +80,5 @@ function lineOf(
     const value = Number.isFinite(number) ? number : null;
     line += `${names[i]}${metrics[i]!.isFlag && value !== null ? value === 1 : value}`;
   }
-  return `${line}}`;
+  return `${line},"simulation":"${words.simulation}"}`;
 }

@@ -4,7 +4,7 @@ import { ByteWriter, type ColumnSource, ParquetWriter } from "hyparquet-writer";
 import { COLUMNS_KEY, withTypedGroups } from "../../../experiment/store/write-table.ts";
 import type { ListedResult, ResultList } from "../../../experiment/sweep/result-list.ts";
 import { VERSION } from "../../../experiment/version.ts";
-import { COLUMNS_AFTER, COLUMNS_BEFORE } from "./columns.ts";
+import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 
 /** Rows of a group: what is being written is in memory, the rest is not. Own choice. */
 const GROUP = 10_000;
@@ -74,6 +74,7 @@ function columnsOf({ parameters, metrics }: ResultList): readonly Column[] {
       const flagOf = ({ numbers }: ListedResult) => (Number.isNaN(numbers[at]) ? undefined : numbers[at] === 1);
       return { name: path, doc, unit, type: isFlag ? "boolean" : "number", of: isFlag ? flagOf : numberOf };
     }),
+    ...wordColumns(COLUMNS_LAST, "text"),
   ];
 }
 

@@ -6,6 +6,11 @@ const SHORTEST_MS = 3000;
 const STEADY = 1.5;
 /** Steps without which a quarter of the time has no pace of its own. Own choice. */
 const STEPS_MIN = 2;
+/**
+ * A pace is extrapolated to at most this multiple of the work over which it was measured. A start-up phase (every client
+ * connects, every node aligns) can be slow and steady for minutes, yet cover only 1 % of the simulated time. Own choice.
+ */
+const EXTRAPOLATION_MAX = 10;
 
 /**
  * Runs do not keep one pace: code becomes faster, an alignment may take longer than the rest of its run, and the next
@@ -44,6 +49,7 @@ export class Pace {
     const earlier = this.#doneBy(nowMs - quarterMs, middle) - this.#doneBy(nowMs - 2 * quarterMs, beginning);
     const later = done - this.#doneBy(nowMs - quarterMs, middle);
     if (!(later > 0 && later <= STEADY * earlier && earlier <= STEADY * later)) return undefined;
+    if (1 - done > EXTRAPOLATION_MAX * (earlier + later)) return undefined;
     return ((1 - done) * 2 * quarterMs) / (earlier + later);
   }
 

@@ -68,8 +68,16 @@ export type KeptFiles = { readonly files: FolderFiles } | { readonly fault: stri
  */
 export type Stage =
   | { readonly name: "building"; readonly nodes: number | undefined }
-  | { readonly name: "simulating"; readonly done: number }
+  | { readonly name: "simulating"; readonly done: number; readonly protocol?: ProtocolProgress }
   | { readonly name: "drawing" };
+
+/** The protocol that is being simulated. */
+export interface ProtocolProgress {
+  readonly name: string;
+  /** Share of its own run, 0 … 1. */
+  readonly done: number;
+  readonly isLast: boolean;
+}
 
 /** What a thread says; `Answer` is what its job was to give. */
 export type Report<Answer> =

@@ -42,11 +42,13 @@ export interface Progress {
 export function progressOn(stream: Stream, now: () => number): Progress {
   const line = progressLine(stream, now);
   let pace = new Pace(now());
+  let protocol: string | undefined;
   const show = (stage: Stage): void => {
     if (stage.name === "simulating") {
-      // The runs begin when nothing is done: building took its own time.
-      if (stage.done === 0) pace = new Pace(now());
-      else pace.note(now(), stage.done);
+      // Neither the time spent building nor the pace of one protocol predicts the pace of the next.
+      if (stage.done === 0 || stage.protocol?.name !== protocol) pace = new Pace(now());
+      else pace.note(now(), (stage.protocol ?? stage).done);
+      protocol = stage.protocol?.name;
       line.atTimes(() => (stream.isTTY ? stageText(stage, pace.leftMs) : `Done: ${stageText(stage, pace.leftMs)}.`));
     } else if (stream.isTTY) line.replace(stageText(stage));
     else if (stage.name === "building" && (stage.nodes ?? 0) >= MANY_NODES) line.say(`Now ${stageText(stage)}.`);
@@ -54,7 +56,7 @@ export function progressOn(stream: Stream, now: () => number): Progress {
   return { show, clear: line.clear };
 }
 
-/** "42 %, about 7 s left". @param leftMs time that the runs will still take, where that can be told */
+/** "42 %, about 7 s left". @param leftMs remaining time, if known: of the current protocol, if the stage names one */
 export function stageText(stage: Stage, leftMs?: number): string {
   if (stage.name === "building")
     return stage.nodes === undefined ? "building the world" : `building a world of ${count(stage.nodes)} nodes`;
@@ -62,5 +64,6 @@ export function stageText(stage: Stage, leftMs?: number): string {
   const percent = `${Math.floor(stage.done * 100)} %`;
   if (leftMs === undefined) return percent;
   const leftS = Math.ceil(leftMs / 1000);
-  return `${percent}, about ${leftS < 120 ? `${leftS} s` : `${Math.round(leftS / 60)} min`} left`;
+  const scope = stage.protocol?.isLast === false ? ` for ${stage.protocol.name}` : "";
+  return `${percent}, about ${leftS < 120 ? `${leftS} s` : `${Math.round(leftS / 60)} min`} left${scope}`;
 }

@@ -17,11 +17,17 @@ const NS_PER_MS = 1e6;
 
 /** Runs to the end, telling how far it is. */
 function runTold(run: OpenedRun, options: SimulationOptions, tell: Tell<Outcome>): Simulated {
-  const { nodes } = run.parts[0].opened.scenario.settings;
+  const { nodes, protocols } = run.parts[0].opened.scenario.settings;
   tell({ kind: "progress", stage: { name: "building", nodes: nodes.count } });
-  return toTheEnd(simulation(run, options), ({ done }) =>
-    tell({ kind: "progress", stage: { name: "simulating", done } }),
-  );
+  const names = Object.keys(protocols);
+  return toTheEnd(simulation(run, options), ({ protocol: name, done }) => {
+    const protocol = {
+      name,
+      done: Math.min(1, done * names.length - names.indexOf(name)),
+      isLast: name === names.at(-1),
+    };
+    tell({ kind: "progress", stage: { name: "simulating", done, protocol } });
+  });
 }
 
 /** Does the job: tells an outcome, or why there is none. */

@@ -32,7 +32,7 @@ describe("the time that is left", () => {
       fc.property(stepMs, (stepMs) => {
         for (const { passedMs, leftMs, trueMs } of estimated([{ steps: 200, stepMs }])) {
           if (leftMs !== undefined) expect(Math.abs(leftMs - trueMs)).toBeLessThan(1);
-          if (passedMs >= 3000 && passedMs >= 12 * stepMs) expect(leftMs).toBeDefined();
+          if (passedMs >= 3000 && passedMs >= 34 * stepMs) expect(leftMs).toBeDefined();
           if (passedMs < 3000) expect(leftMs).toBeUndefined();
         }
       }),
@@ -66,6 +66,19 @@ describe("the time that is left", () => {
     expect(known[90]).toBe(true);
     expect(known.slice(100, 120)).toContain(false);
     expect(known[180]).toBe(true);
+  });
+
+  it("does not extrapolate a slow, steady start-up phase to the whole run", () => {
+    // One minute for the first 3 % of the run, and two minutes for the rest.
+    const run = [
+      { steps: 18, stepMs: 3400 },
+      { steps: 582, stepMs: 200 },
+    ];
+    const estimates = estimated(run).filter(({ leftMs }) => leftMs !== undefined);
+    expect(estimates.length).toBeGreaterThan(0);
+    expect(estimates.filter(({ leftMs, trueMs }) => leftMs! > 1.25 * trueMs)).toEqual([]);
+    const unbounded = told(run, (_, passedMs, done) => (passedMs / done) * (1 - done));
+    expect(unbounded[17].leftMs).toBeGreaterThan(30 * 60_000);
   });
 
   it("is not told where nothing is done", () => {

@@ -57,6 +57,24 @@ describe("progress", () => {
     expect(written.at(-1)).toMatch(isTTY ? /50 %, about 40 s left$/ : /37 %, about 50 s left\.\n$/);
   });
 
+  it("estimates each protocol from its own pace", () => {
+    const { stream, written } = terminal(true);
+    let nowMs = 0;
+    const progress = progressOn(stream, () => nowMs);
+    const halfway = [10_000, 200].map((stepMs, index) => {
+      for (let step = index; step <= 100; step++) {
+        nowMs += stepMs;
+        const protocol = { name: ["slow", "fast"][index], done: step / 100, isLast: index === 1 };
+        progress.show({ ...at((index + protocol.done) / 2), protocol });
+      }
+      return written.at(-51);
+    });
+    expect(halfway).toEqual([
+      expect.stringMatching(/25 %.* 8 min.* slow$/),
+      expect.stringMatching(/75 %.* 1[01] s left$/),
+    ]);
+  });
+
   it("tells what is left, where that is known", () => {
     expect(stageText(at(0.5))).toBe("50 %");
     expect(stageText(at(0.5), 9001)).toBe("50 %, about 10 s left");

@@ -1,17 +1,20 @@
 /** `resonance run`: one scenario, every protocol in it, one world. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import type { Backend } from "../../models/encoder/text/backend.ts";
 import { REPORT_FILE } from "../experiment/store/layout.ts";
+import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
 import type { Request } from "../library/command.ts";
 import type { Draft } from "../library/result-folder.ts";
 import { asExpected } from "./expected.ts";
-import { Failure, fault, wrongInput } from "./failure.ts";
+import { attempt, Failure, fault, wrongInput } from "./failure.ts";
 import { discarded, published, reserved } from "./folders.ts";
 import { asItMust } from "./invariants.ts";
 import type { KeptFiles, Outcome, RunJob } from "./port.ts";
 import { lookFlags, looksOf } from "./profile-options.ts";
+import type { RepeatedCell } from "./run-cell.ts";
 import {
   argument,
   backend,
@@ -37,6 +40,12 @@ const markdown = switchFlag("markdown", "Print all figures as Markdown");
 const full = switchFlag("full", "Print all figures, warnings and assumptions instead of the answer in short");
 const only = textFlag("only", "protocols", "Run only these of the scenario's protocols, e.g. --only mqtt,resonance");
 
+const cell = textFlag(
+  "cell",
+  "number",
+  "With a sweep's folder as the file, and --seed: repeat this cell (see `resonance results`) and verify its digests",
+);
+
 const faults = switchFlag(
   "faults",
   "Also run it with common faults: what if the gateway is down for an hour, all radios are jammed for a minute, or a relay dies?",
@@ -57,7 +66,7 @@ const changes = { seed, set };
 
 export const run = Command.make(
   "run",
-  { file, only, ...changes, backend, faults, ...outputs, ...lookFlags },
+  { file, cell, only, ...changes, backend, faults, ...outputs, ...lookFlags },
   (options) => lookedAt(options, { isResumed: false, isFresh: false }),
 ).pipe(Command.withDescription("Run a scenario: every protocol in it, in the same world"));
 
@@ -80,6 +89,7 @@ export const resume = Command.make(
 
 interface Asked extends TypedFor<typeof changes & typeof outputs & typeof lookFlags> {
   readonly file: string;
+  readonly cell?: string | undefined;
   readonly only?: string | undefined;
   readonly backend?: Backend | undefined;
   readonly faults?: boolean;
@@ -100,7 +110,8 @@ const runAsked = Effect.fnUntraced(function* (asked: Asked, how: How) {
   if (asked.json && asked.markdown) return yield* wrongInput("--json and --markdown exclude each other.");
   if (asked.saveAt !== undefined && asked.out === undefined) return yield* wrongInput("--save-at needs --out.");
   if (asked.withLog && asked.out === undefined) return yield* wrongInput("--with-log needs --out.");
-  const request = yield* requestOf(asked);
+  const repeated = how.isResumed ? undefined : yield* repeatedCell(asked);
+  const request = yield* requestOf({ ...asked, ...repeated?.request });
   const form = asked.json ? "json" : asked.markdown ? "markdown" : asked.full ? "full" : "short";
   const saveAtUs = yield* timeOf("--save-at", asked.saveAt);
   const job = {
@@ -111,9 +122,15 @@ const runAsked = Effect.fnUntraced(function* (asked: Asked, how: How) {
     withFaults: asked.faults === true,
     ...how,
   } as const;
-  if (asked.out === undefined) return yield* runOnly(job, form);
-  return yield* runInto(asked.out, job, form);
+  if (asked.out === undefined) return yield* runOnly(job, form, repeated);
+  return yield* runInto(asked.out, job, form, repeated);
 });
+
+/** The run of a sweep that `--cell` selects; `undefined` for a scenario file. */
+function repeatedCell(asked: Asked): Effect.Effect<RepeatedCell | undefined, Failure> {
+  if (asked.cell === undefined && !existsSync(join(asked.file, RESULTS_FILE))) return Effect.succeed(undefined);
+  return attempt(async () => (await import("./run-cell.ts")).openCell(asked));
+}
 
 /** The scenario with what was changed of it. */
 const requestOf = Effect.fnUntraced(function* (asked: Asked) {
@@ -126,9 +143,9 @@ const requestOf = Effect.fnUntraced(function* (asked: Asked) {
   return typeof changed === "string" ? yield* wrongInput(changed) : changed;
 });
 
-const runOnly = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: Form) {
+const runOnly = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: Form, repeated?: RepeatedCell) {
   const { show, tellLooks } = yield* Effect.promise(() => tellersFor(job, form));
-  const outcome = yield* simulated({ ...job, keptIn: undefined });
+  const outcome = yield* simulated({ ...job, keptIn: undefined }, repeated);
   yield* show(outcome);
   yield* tellLooks(outcome);
   if (form === "short")
@@ -136,38 +153,43 @@ const runOnly = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: 
       "All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.",
     );
   if (form === "full") yield* complain("Nothing was written: --out FOLDER adds a page with charts, and tables.");
-  yield* foundRight(job, outcome);
+  yield* foundRight(job, outcome, repeated);
 });
 
 /** Runs with a result folder: reserved before the run begins, complete or not there at all. */
-function runInto(folder: string, job: Omit<RunJob, "keptIn">, form: Form) {
+function runInto(folder: string, job: Omit<RunJob, "keptIn">, form: Form, repeated?: RepeatedCell) {
   return Effect.acquireUseRelease(
     reserved(folder),
     Effect.fnUntraced(function* (draft) {
       const { show, tellLooks } = yield* Effect.promise(() => tellersFor(job, form));
-      const outcome = yield* simulated({ ...job, keptIn: draft.target });
+      const outcome = yield* simulated({ ...job, keptIn: draft.target }, repeated);
       // What was computed is shown also where the disk is full: a run may have taken an hour.
       yield* publishedIn(draft, outcome.kept!).pipe(Effect.tapError(() => show(outcome)));
       const where = `The results are in ${folder}; the page is ${join(folder, REPORT_FILE)}.`;
       yield* show(outcome).pipe(Effect.ensuring(complain(...outcome.traceNotes, where)));
       yield* tellLooks(outcome);
-      yield* foundRight(job, outcome);
+      yield* foundRight(job, outcome, repeated);
     }),
     discarded,
   );
 }
 
 /** Fails where something is not as the scenario expects, or not as it must be in every run. */
-function foundRight({ request, isResumed }: Omit<RunJob, "keptIn">, { result }: Outcome): Effect.Effect<void, Failure> {
+function foundRight(
+  { request, isResumed }: Omit<RunJob, "keptIn">,
+  { result }: Outcome,
+  repeated?: RepeatedCell,
+): Effect.Effect<void, Failure> {
   const expected = asExpected((result.expectations ?? []).map(({ isMet }) => (isMet ? "met" : "not met")));
-  return Effect.andThen(asItMust(result, request, isResumed), expected);
+  const verified = repeated?.verify(result) ?? Effect.void;
+  return verified.pipe(Effect.andThen(asItMust(result, request, isResumed)), Effect.andThen(expected));
 }
 
 /** The outcome of a run, progress shown on the way. */
-const simulated = Effect.fnUntraced(function* (job: RunJob) {
+const simulated = Effect.fnUntraced(function* (job: RunJob, repeated?: RepeatedCell) {
   const { runInThread } = yield* Effect.promise(() => import("./thread.ts"));
   const outcome = yield* runInThread(job);
-  if (outcome.ignored.length > 0) {
+  if (outcome.ignored.length > 0 && repeated === undefined) {
     yield* complain(leftAsideSentence(outcome.ignored));
   }
   yield* complain(...outcome.notes);

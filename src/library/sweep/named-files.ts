@@ -103,7 +103,8 @@ export function copyFiles(into: SweepStore, from: SweepStore): void {
   if (text !== undefined) into.note(FILES, text);
 }
 
-function notedIn(store: SweepStore): FileHashes | undefined {
+/** The input files of a store's plan; `undefined` if they were not recorded. */
+export function notedIn(store: SweepStore): FileHashes | undefined {
   const text = store.about(FILES);
   if (text === undefined) return undefined;
   const { directory, hashes } = JSON.parse(text) as Noted;

@@ -1,0 +1,105 @@
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { SweepStore } from "../../src/experiment/sweep/store.ts";
+import { sweepHere } from "../support/threads-here.ts";
+import { calledIn } from "./call.ts";
+import { SCENARIO, temporaryFolder } from "./temporary.ts";
+
+sweepHere();
+const temporary = temporaryFolder();
+const called = (...words: readonly string[]) => calledIn(temporary.folder, ...words);
+beforeAll(async () => {
+  temporary.write("three.yaml", SCENARIO);
+  await called("sweep", "./three.yaml", "--set", "nodes.count=4", "--seeds", "2", "--workers", "1", "--out", "./out");
+});
+afterAll(() => temporary.remove());
+
+const CELL = ["--cell", "1", "--seed", "three/2"];
+
+/** The digests that `results` lists for a cell and seed, and those that `run` gives. */
+async function digests(folder: string, cell: number, seed: string, ...flags: readonly string[]) {
+  const rows = JSON.parse((await called("results", folder, "--format", "json")).stdout);
+  const own = rows.filter((row) => row.cell === cell && row.seed === seed);
+  const { code, stdout, stderr } = await called("run", folder, "--cell", `${cell}`, "--seed", seed, "--json", ...flags);
+  expect(stdout, stderr).not.toBe("");
+  const protocols = Object.entries<{ digest: string }>(JSON.parse(stdout).protocols);
+  return {
+    code,
+    stderr,
+    stored: Object.fromEntries(own.map(({ protocol, digest }) => [protocol, digest])),
+    repeated: Object.fromEntries(protocols.map(([name, { digest }]) => [name, digest])),
+  };
+}
+
+describe("run --cell", () => {
+  it("repeats the protocols of a cell, or those of --only", async () => {
+    const all = await digests("./out", 1, "three/2");
+    expect(all).toMatchObject({ code: 0, repeated: all.stored });
+    const one = await digests("./out", 1, "three/2", "--only", "deadband");
+    expect([one.code, one.repeated]).toEqual([0, { deadband: all.stored.deadband }]);
+  });
+
+  it("says that --set changes the run, without failing", async () => {
+    const { code, stored, repeated, stderr } = await digests("./out", 1, "three/2", "--set", "nodes.count=2");
+    expect([code, stderr]).toEqual([0, expect.stringContaining("--set")]);
+    expect(repeated.deadband).not.toBe(stored.deadband);
+  });
+
+  it("fails if a digest differs, and names changed code as the cause", async () => {
+    cpSync(join(temporary.folder, "out"), join(temporary.folder, "drifted"), { recursive: true });
+    const store = await SweepStore.open(join(temporary.folder, "drifted/results.sqlite"));
+    store.statement("UPDATE results SET digest = 'feedface'").run();
+    const same = await called("run", "./drifted", ...CELL);
+    expect(same).toMatchObject({ code: 1, stderr: expect.stringMatching(/feedface.*deterministic/s) });
+    store.statement("UPDATE codes SET code = 'old'").run();
+    store.note("planned", "plan old");
+    store.close();
+    const other = await called("run", "./drifted", ...CELL);
+    expect(other).toMatchObject({ code: 1, stderr: expect.stringContaining("code has changed") });
+  });
+
+  it.each([
+    ["--cell", []],
+    ["--cell", ["--cell", "2", "--seed", "three"]],
+    ["--cell", ["--cell", "0.5", "--seed", "three"]],
+    ["--seed", ["--cell", "0"]],
+    ["--seed", ["--cell", "0", "--seed", "three/3"]],
+  ])("refuses a missing or unknown %s: %j", async (flag, words) => {
+    expect(await called("run", "./out", ...words)).toEqual({
+      code: 2,
+      stdout: "",
+      stderr: expect.stringContaining(flag),
+    });
+  });
+
+  it("uses the stored settings after the scenario was edited, and refuses changed input files", async () => {
+    const log = (step: number) =>
+      `timestamp,value\n${Array.from({ length: 20 }, (_, i) => `2024-01-01 00:${10 + i}:00,${(i * step) % 7}\n`).join("")}`;
+    temporary.write("a.csv", log(1));
+    temporary.write("b.csv", log(3));
+    const file = temporary.write(
+      "logs.yaml",
+      `title: Logs
+seed: s
+duration: 10 min
+nodes: { count: 2 }
+topology: { kind: line }
+sensor: { kind: csv, timestamp: timestamp, value: value, file: a.csv }
+encoder: { kind: level-hdc, range: [0, 7] }
+protocols: { send-all: , resonance: { threshold: 0.1 } }
+sweep: { sensor.file: [a.csv, b.csv] }
+`,
+    );
+    const swept = await called("sweep", "./logs.yaml", "--seeds", "1", "--workers", "1", "--out", "./logs");
+    expect(swept.code, swept.stderr).toBe(0);
+    temporary.write("logs.yaml", readFileSync(file, "utf8").replace("count: 2", "count: 3"));
+    const { code, stored, repeated } = await digests("./logs", 1, "s");
+    expect([code, repeated]).toEqual([0, stored]);
+    const changed = await digests("./logs", 1, "s", "--set", "encoder.dimensions=64");
+    expect(changed.repeated.resonance).not.toBe(stored.resonance);
+    temporary.write("b.csv", log(2));
+    const refused = await called("run", "./logs", "--cell", "1", "--seed", "s");
+    expect(refused).toMatchObject({ code: 2, stderr: expect.stringContaining("b.csv") });
+  });
+});

@@ -1,6 +1,7 @@
 /** Charts as SVG, without a browser. */
-import { parse, View } from "vega";
+import { parse, type Spec, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
+import { compile, type TopLevelSpec } from "vega-lite";
 import type { Chart, Theme } from "../charts/chart.ts";
 import { compilePicture, type Listener, loggerOf, widthOf } from "../charts/compile.ts";
 
@@ -10,6 +11,15 @@ const NOT_IN_XML = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu;
 /** A chart as SVG with its title, the same text for the same chart. @param listener is told what the libraries warn of */
 export async function renderSvg(chart: Chart, theme: Theme, listener?: Listener): Promise<string> {
   const spec = compilePicture(chart, theme, chart.width ?? widthOf(chart.isWide), listener);
+  return await svgOf(spec, `${chart.id}-${theme}`, listener);
+}
+
+/** A Vega-Lite specification that has its own size and style, as SVG. */
+export async function renderSpec(spec: TopLevelSpec, listener?: Listener): Promise<string> {
+  return await svgOf(compile(spec, { logger: loggerOf(NO_WINDOW, listener) }).spec, "figure", listener);
+}
+
+async function svgOf(spec: Spec, idPrefix: string, listener?: Listener): Promise<string> {
   const view = new View(parse(spec, undefined, { ast: true }), {
     expr: expressionInterpreter,
     renderer: "none",
@@ -17,7 +27,7 @@ export async function renderSvg(chart: Chart, theme: Theme, listener?: Listener)
   });
   try {
     const svg = (await view.toSVG()).toWellFormed().replace(NOT_IN_XML, "\ufffd");
-    return renumbered(svg, `${chart.id}-${theme}`);
+    return renumbered(svg, idPrefix);
   } finally {
     view.finalize();
   }

@@ -1,4 +1,4 @@
-/** `resonance report`: the page again, from stored results. */
+/** `resonance report`: the page, a table or a figure, from stored results. */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -6,8 +6,9 @@ import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { REPORT_FILE } from "../experiment/store/layout.ts";
 import type { Study } from "../experiment/sweep/study.ts";
-import { attempt } from "./failure.ts";
+import { attempt, wrongInput } from "./failure.ts";
 import { withPage } from "./folders.ts";
+import { outputFlags, outputOf, printOutput } from "./output.ts";
 import { argument, switchFlag, withLog } from "./scenario-options.ts";
 import { judged, pageInto, printVerdict } from "./study-page.ts";
 import { complain, print } from "./terminal.ts";
@@ -18,8 +19,16 @@ const png = switchFlag("png", "Also write every chart as PNG; pages offer them o
 
 export const report = Command.make(
   "report",
-  { folder, open, png, withLog },
-  Effect.fnUntraced(function* ({ folder, open, png, withLog }) {
+  { folder, open, png, withLog, ...outputFlags },
+  Effect.fnUntraced(function* ({ folder, open, png, withLog, ...flags }) {
+    const output = yield* outputOf(flags);
+    if (output !== undefined) {
+      if (open || png || withLog)
+        return yield* wrongInput(
+          "--open, --png and --with-log apply to the page: use them without --metric and --format.",
+        );
+      return yield* printOutput(folder, output);
+    }
     const { storedStudy, RESULTS_FILE } = yield* Effect.promise(() => import("../library/sweep/sweep.ts"));
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => storedStudy(folder));
@@ -38,7 +47,9 @@ export const report = Command.make(
     yield* withPage(folder, files);
     yield* shown(folder, open);
   }),
-).pipe(Command.withDescription("Draw the page and its charts again, from the results in a folder"));
+).pipe(
+  Command.withDescription("Draw the page again from the results in a folder, or make a table or figure of any metric"),
+);
 
 /** Where the logs of a sweep still are; its folder has no copies. */
 const placeOfLogs = Effect.fnUntraced(function* (folder: string, study: Study) {

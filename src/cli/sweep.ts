@@ -8,6 +8,7 @@ import type { SweepOptions, SweepProgress } from "../library/sweep/sweep.ts";
 import type { SweepListeners } from "../library/sweep/swept.ts";
 import { asExpected } from "./expected.ts";
 import { attempt, type Failure, wrongInput, wrongResult } from "./failure.ts";
+import { checkOutput, isFigure, outputFlags, outputOf, printOutput } from "./output.ts";
 import { progressLine } from "./progress.ts";
 import {
   backend,
@@ -62,9 +63,11 @@ const faults = switchFlag(
   "Also try the best protocols with common faults: what if the gateway is down for an hour, all radios are jammed for a minute, or a relay dies?",
 );
 
+const full = switchFlag("full", "Print all tables and details");
+
 export const sweep = Command.make(
   "sweep",
-  { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json },
+  { file, set, backend, seed, seeds, workers, out, until, shard, flip, faults, withLog, json, full, ...outputFlags },
   Effect.fnUntraced(function* (asked) {
     const isUntilCertain = asked.until !== undefined;
     const part = yield* shardOf(asked.shard);
@@ -78,10 +81,16 @@ export const sweep = Command.make(
       return yield* wrongInput(
         "--until certain needs all results, and a shard has only some: leave one of the two out.",
       );
+    const output = yield* outputOf(asked);
+    if ((output !== undefined || asked.full) && (asked.json || part !== undefined))
+      return yield* wrongInput(
+        `--metric, --format and --full do not apply with ${asked.json ? "--json" : "--shard"}: run \`resonance report\` on the finished folder.`,
+      );
     const folder = asked.out ?? join("out", `sweep-${basename(asked.file, extname(asked.file))}`);
     const set = yield* changesOf(asked, "sweep");
     const request = { file: asked.file, seed: asked.seed, set, seeds: asked.seeds, flip: asked.flip };
     yield* attempt(async () => (await import("./backend.ts")).checkSweepBackend(request));
+    if (output !== undefined) yield* checkOutput(request, output);
     const own = {
       ...(asked.workers !== undefined && { workers: asked.workers }),
       ...(part !== undefined && { shard: part }),
@@ -105,13 +114,14 @@ export const sweep = Command.make(
         : calm;
       const { resultOf } = yield* Effect.promise(() => import("../library/sweep/told-study.ts"));
       if (asked.json) yield* print(jsonText(resultOf(told, study)));
-      else yield* printVerdict(told);
+      else if (output === undefined || isFigure(output.format)) yield* printVerdict(told, { isFull: asked.full });
       if (outcome.unwritten !== undefined) yield* complain(outcome.unwritten);
       yield* pageInto(folder, told, {
         logsOf: asked.withLog ? asked.file : undefined,
         hasNewFaults: asked.faults,
       });
       yield* complain(`The page is ${join(folder, "report.html")}; all results: npx resonance results ${folder}`);
+      if (output !== undefined) yield* printOutput(folder, output);
       if (counts.failed === 0) yield* asExpected(told.view.expectations.map(({ outcome }) => outcome));
     }
     if (counts.failed > 0)

@@ -71,6 +71,8 @@ export const MAY_IMPORT: { readonly [part: string]: readonly string[] } = {
   // Findings as data: no words.
   "src/study/": ["src/study/", "src/verdict/", "src/experiment/", "sim/base/"],
   "src/features/": ["src/features/", "src/study/", "src/verdict/", "src/experiment/", "reports/", "sim/base/"],
+  // Swept values are read as the scenario writes them.
+  "src/features/plot/": ["src/features/", "src/study/", "src/experiment/", "src/scenario/", "reports/"],
   "reports/answer/": ["reports/answer/", "reports/number.ts", "reports/text.ts", "reports/page/html.ts"],
   "reports/": [
     "reports/",

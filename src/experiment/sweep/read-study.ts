@@ -23,14 +23,19 @@ const FAILURES_MAX = 20;
 
 /**
  * Everything that the plan's arms have come to, by this code and over the header's seeds.
+ * @param more names of metrics to read beside those that every study holds
  * @throws {DamagedResultsError} where results are not as they were written
  */
-export function readStudy(store: SweepStore, { flip, dropped = {}, ...header }: StudyHeader): Study {
+export function readStudy(
+  store: SweepStore,
+  { flip, dropped = {}, ...header }: StudyHeader,
+  more: readonly string[] = [],
+): Study {
   const parameters = parametersByArm(placedIn(store));
   // With --flip, settings that vary one at a time are no part of an arm: they are reported with their steps.
   const isSwept = new Set(header.axes.flatMap(({ paths }) => paths));
   const parted = partedBy(header, (path) => flip === undefined || isSwept.has(path));
-  const { worlds, fates } = worldsByArm(store, header);
+  const { worlds, fates } = worldsByArm(store, header, more);
   const rows = store
     .statement(
       `SELECT a.id, a.key, a.kind, a.reads_truth truth, min(c.cell * 1000 + c.place) place, c.protocol,
@@ -75,8 +80,12 @@ function* placedIn(store: SweepStore): Generator<PlacedArm> {
   }
 }
 
-function worldsByArm(store: SweepStore, { code, seeds, expect }: Pick<StudyHeader, "code" | "seeds" | "expect">) {
-  const measuresOf = measuresIn(store.columnNames(), metricsRead(expect));
+function worldsByArm(
+  store: SweepStore,
+  { code, seeds, expect }: Pick<StudyHeader, "code" | "seeds" | "expect">,
+  more: readonly string[],
+) {
+  const measuresOf = measuresIn(store.columnNames(), [...metricsRead(expect), ...more]);
   const places = new Map(seeds.map((seed, place) => [seed, place]));
   const worlds = new Map<number, (Measures | undefined)[]>();
   const fates = new Map<number, (readonly AlarmFate[] | undefined)[]>();

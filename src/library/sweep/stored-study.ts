@@ -10,15 +10,16 @@ import { headerIn, worldIn } from "./header.ts";
 
 /**
  * The study whose results a folder holds, without simulating anything.
+ * @param more names of metrics to read beside those that every study holds
  * @throws {SweepStoreError} where there is none, or it is damaged
  */
-export async function storedStudy(folder: string): Promise<Study> {
+export async function storedStudy(folder: string, more: readonly string[] = []): Promise<Study> {
   const store = await SweepStore.open(join(folder, RESULTS_FILE), "read");
   try {
     const header = headerIn(store);
     if (header === undefined) throw new SweepStoreError(`The sweep in ${folder} has not begun yet: start it again.`);
     checkPlan(store);
-    const study = readStudy(store, { ...header, ...worldIn(store) });
+    const study = readStudy(store, { ...header, ...worldIn(store) }, more);
     const missing = gapWords(gapsIn(store, study.code, study.seeds, header.dropped));
     return missing === undefined ? study : { ...study, missing };
   } catch (error) {

@@ -1,0 +1,198 @@
+/** A figure for a paper as Vega-Lite. One px is one pt in print; dashes and shapes keep lines apart in greyscale. */
+import type { TopLevelSpec } from "vega-lite";
+import { proseLines } from "../text.ts";
+
+export interface FigureMark {
+  readonly panel: string;
+  readonly line: string;
+  /** `null` where the line does not depend on x: it is horizontal. */
+  readonly x: number | string | null;
+  readonly mean: number;
+  readonly low?: number;
+  readonly high?: number;
+}
+
+export interface Figure {
+  readonly x: { readonly title: string } & (
+    | { readonly values: readonly number[] }
+    | { readonly categories: readonly string[] }
+  );
+  readonly yTitle: string;
+  readonly panels: readonly string[];
+  readonly lines: readonly string[];
+  readonly marks: readonly FigureMark[];
+  /** Printed below: the method of the intervals. */
+  readonly note: string;
+}
+
+/** Okabe and Ito's palette for colour-blind readers (2008), without its yellow. */
+const COLOURS = ["#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00", "#56b4e9"];
+const DASHES = [
+  [5, 2.5],
+  [1, 0],
+  [1.5, 1.5],
+  [6, 2, 1.5, 2],
+  [9, 3],
+  [6, 2, 1.5, 2, 1.5, 2],
+];
+const SHAPES = ["square", "circle", "triangle-up", "diamond", "triangle-down"];
+
+const FONT_SIZE = 9;
+/** Of an average character, for wrapping text before it is measured. */
+const CHARACTER_WIDTH = 0.58 * FONT_SIZE;
+/** With its axis, one panel fills a column of 3.5 in (252 pt), and three fill the text width. */
+const PANEL = { alone: 195, several: 140, height: 125, gap: 14 };
+const KEY = { height: 12, sample: 26, gap: 5 };
+/** Positive values that span this factor get a logarithmic axis. Own choice. */
+const LOG_SPAN = 50;
+/** Up to so many x values are the ticks of a logarithmic axis. */
+const TICKS_MAX = 7;
+
+function isLogarithmic(values: readonly number[]): boolean {
+  const sorted = values.toSorted((a, b) => a - b);
+  return sorted[0] > 0 && sorted.at(-1)! >= LOG_SPAN * sorted[0];
+}
+
+/** The specification, with its data and style inside. */
+export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): TopLevelSpec {
+  const columns = panels.length === 4 ? 2 : Math.min(3, panels.length);
+  const width = panels.length === 1 ? PANEL.alone : PANEL.several;
+  const fullWidth = columns * width + (columns - 1) * PANEL.gap;
+  const styleOf = <A>(range: readonly A[]) => ({
+    field: "line",
+    type: "nominal",
+    scale: { domain: lines, range: lines.map((_, i) => range[i % range.length]) },
+    legend: null,
+  });
+  const [color, strokeDash, shape] = [styleOf(COLOURS), styleOf(DASHES), styleOf(SHAPES)];
+
+  const isLogY = isLogarithmic(marks.map(({ mean }) => mean)) && marks.every(({ low = 1 }) => low > 0);
+  const y = (field: string) => ({
+    field,
+    type: "quantitative",
+    title: isLogY ? `${yTitle}, log scale` : yTitle,
+    scale: isLogY ? { type: "log", nice: false, padding: 6 } : { zero: false, nice: false, padding: 6 },
+    axis: { tickCount: isLogY ? 3 : 5, format: ",~r" },
+  });
+  const interval = { y: y("low"), y2: { field: "high" }, color };
+  const varying = [{ filter: "datum.x !== null" }];
+  const constant = [{ filter: "datum.x === null" }];
+  const moving = new Set(marks.filter((mark) => mark.x !== null).map(({ line }) => line));
+  const position =
+    "values" in x
+      ? { x: numericAxis(x.title, x.values) }
+      : {
+          x: categoricalAxis(x.title, x.categories, width),
+          xOffset: { field: "line", scale: { domain: lines.filter((line) => moving.has(line)) } },
+        };
+  const point = { type: "point", filled: true, size: 26, opacity: 1 };
+  const layer = [
+    { transform: constant, mark: { type: "rect", opacity: 0.15 }, encoding: interval },
+    {
+      transform: varying,
+      mark: "values" in x ? { type: "area", opacity: 0.2 } : { type: "rule" },
+      encoding: { ...position, ...interval },
+    },
+    { transform: constant, mark: "rule", encoding: { y: y("mean"), color, strokeDash } },
+    ...("values" in x
+      ? [{ transform: varying, mark: "line", encoding: { ...position, y: y("mean"), color, strokeDash } }]
+      : []),
+    { transform: varying, mark: point, encoding: { ...position, y: y("mean"), color, shape } },
+  ];
+  const hasMarks = ({ transform }: (typeof layer)[number]) =>
+    marks.some((mark) => (mark.x === null) === (transform === constant));
+  const body = { width, height: PANEL.height, layer: layer.filter(hasMarks) };
+  const header = { title: null, labelExpr: "split(datum.value, ', ')", labelFontSize: FONT_SIZE, labelPadding: 3 };
+  const chart =
+    panels.length === 1
+      ? body
+      : {
+          facet: { field: "panel", type: "nominal", sort: panels, header },
+          columns,
+          spacing: PANEL.gap,
+          spec: body,
+          resolve: { axis: { x: "independent" } },
+        };
+
+  // Vega's own legend shows either the dash or the shape of a line, so the key is a small chart.
+  const keyWidth = KEY.sample + 3 * KEY.gap + CHARACTER_WIDTH * Math.max(...lines.map(({ length }) => length));
+  const keysInRow = Math.max(1, Math.floor(fullWidth / keyWidth));
+  const keys = lines.map((line, i) => ({
+    line,
+    left: (i % keysInRow) * keyWidth,
+    top: (Math.floor(i / keysInRow) + 0.5) * KEY.height,
+    hasShape: moving.has(line),
+    hasDash: "values" in x || marks.some((mark) => mark.line === line && mark.x === null),
+  }));
+  const at = (offset: number) => ({
+    x: { value: { expr: `datum.left + ${offset}` } },
+    y: { value: { expr: "datum.top" } },
+  });
+  const key = {
+    data: { values: keys },
+    width: fullWidth,
+    height: Math.ceil(lines.length / keysInRow) * KEY.height,
+    view: { stroke: null },
+    layer: [
+      {
+        transform: [{ filter: "datum.hasDash" }],
+        mark: "rule",
+        encoding: { ...at(0), x2: at(KEY.sample).x, color, strokeDash },
+      },
+      { transform: [{ filter: "datum.hasShape" }], mark: point, encoding: { ...at(KEY.sample / 2), color, shape } },
+      {
+        mark: { type: "text", align: "left", fontSize: FONT_SIZE },
+        encoding: { ...at(KEY.sample + KEY.gap), text: { field: "line" } },
+      },
+    ],
+  };
+
+  const text = { labelFontSize: FONT_SIZE, titleFontSize: FONT_SIZE, titleFontWeight: "normal" };
+  const spec = {
+    $schema: "https://vega.github.io/schema/vega-lite/v6.json",
+    title: { text: proseLines(note, "", Math.floor(fullWidth / (0.7 * CHARACTER_WIDTH))), orient: "bottom" },
+    spacing: 6,
+    vconcat: [key, { data: { values: marks }, ...chart }],
+    config: {
+      background: "white",
+      font: "Helvetica, Arial, sans-serif",
+      padding: 3,
+      view: { stroke: "#888888" },
+      axis: { ...text, gridColor: "#e6e6e6", tickSize: 3, labelOverlap: "greedy", labelSeparation: 3 },
+      line: { strokeWidth: 1.3 },
+      rule: { strokeWidth: 1.3 },
+      title: { fontSize: FONT_SIZE - 2, fontWeight: "normal", color: "#444444", anchor: "start", offset: 6 },
+    },
+  };
+  // The compiler's types cannot follow encodings that are assembled from parts.
+  return spec as unknown as TopLevelSpec;
+}
+
+function numericAxis(title: string, values: readonly number[]) {
+  const isLog = isLogarithmic(values);
+  const ticks = isLog && values.length <= TICKS_MAX ? { values } : { tickCount: 5 };
+  return {
+    field: "x",
+    type: "quantitative",
+    title: isLog ? `${title}, log scale` : title,
+    scale: { ...(isLog ? { type: "log" } : { zero: false }), nice: false, padding: 8 },
+    axis: {
+      ...ticks,
+      grid: false,
+      format: ",~r",
+      labelFlush: 20,
+      ...(values.every(Number.isInteger) && { tickMinStep: 1 }),
+    },
+  };
+}
+
+function categoricalAxis(title: string, categories: readonly string[], width: number) {
+  const fits = categories.every(({ length }) => length * CHARACTER_WIDTH <= width / categories.length);
+  return {
+    field: "x",
+    type: "nominal",
+    title,
+    scale: { domain: categories, paddingInner: 0.4, paddingOuter: 0.2 },
+    axis: { labelAngle: fits ? 0 : -40, labelOverlap: false },
+  };
+}

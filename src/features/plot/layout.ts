@@ -1,0 +1,87 @@
+/** Which swept parameter goes on the x axis, which into panels, and which tells lines apart. */
+import { METRIC_COLUMNS, metricColumn } from "../../experiment/metrics/columns.ts";
+import type { SweptAxis, Written } from "../../experiment/sweep/study.ts";
+import { didYouMean } from "../../scenario/fault.ts";
+import { UNITS } from "../../scenario/units.ts";
+import { MISSED_ALARMS } from "../../study/quantity.ts";
+
+/** A table or figure that cannot be made as requested. The message gives cause and remedy. */
+export class PlotError extends Error {
+  override readonly name = "PlotError";
+}
+
+export interface PlotRequest {
+  readonly metric: string;
+  readonly by?: string | undefined;
+  /** Empty: all parameters that are not on the x axis. */
+  readonly facets: readonly string[];
+}
+
+export interface Layout {
+  /** `undefined` where nothing is left to put on it. Of zipped parameters, `path` gives the positions. */
+  readonly x: { readonly axis: SweptAxis; readonly path: string } | undefined;
+  readonly panels: readonly SweptAxis[];
+  /** Parameters with a line for each value. */
+  readonly lines: readonly SweptAxis[];
+}
+
+/** @throws {PlotError} where the metric is unknown, or a parameter is not swept */
+export function layoutOf(axes: readonly SweptAxis[], { metric, by, facets }: PlotRequest): Layout {
+  checkMetric(metric);
+  const chosen = [...new Set(facets.map((path) => axisWith(axes, "--facet", path)))];
+  const free = axes.filter((axis) => !chosen.includes(axis));
+  const axis =
+    by === undefined
+      ? (free.find((one) => positionsOf(one, one.paths[0]) !== undefined) ?? free.at(0))
+      : axisWith(axes, "--by", by);
+  if (axis !== undefined && chosen.includes(axis))
+    throw new PlotError(`${by} cannot be both on the x axis and in panels: give --facet another parameter.`);
+  const rest = free.filter((one) => one !== axis);
+  const x = axis && { axis, path: by ?? axis.paths[0] };
+  return chosen.length === 0 ? { x, panels: rest, lines: [] } : { x, panels: chosen, lines: rest };
+}
+
+function checkMetric(metric: string): void {
+  if (metric === MISSED_ALARMS || metricColumn(metric)?.isFlag === false) return;
+  const known = [MISSED_ALARMS, ...METRIC_COLUMNS.filter(({ isFlag }) => !isFlag).map(({ path }) => path)];
+  const parts = known.filter((path) => path.startsWith(`${metric}.`));
+  const hint =
+    parts.length > 0
+      ? `choose one of ${parts.join(", ")}.`
+      : (didYouMean(metric, known) ??
+        "use a numeric column of `resonance results`, such as deliveryRatio, latencyS.p50 or energyJ, or missedAlarms.");
+  throw new PlotError(`--metric ${metric} is not a metric: ${hint}`);
+}
+
+function axisWith(axes: readonly SweptAxis[], flag: string, path: string): SweptAxis {
+  const axis = axes.find(({ paths }) => paths.includes(path));
+  if (axis !== undefined) return axis;
+  const swept = axes.flatMap(({ paths }) => paths);
+  const ending = swept.find((one) => one.endsWith(`.${path}`));
+  const hint = didYouMean(ending ?? path, swept) ?? `sweep it with --set ${path}=A,B.`;
+  const list = swept.length === 0 ? "" : ` Swept: ${swept.join(", ")}.`;
+  throw new PlotError(`${flag} ${path} is not a swept parameter: ${hint}${list}`);
+}
+
+/** A parameter's values as numbers in the unit of the first; `undefined` where they are categories. */
+export function positionsOf(
+  { paths, steps }: SweptAxis,
+  path: string,
+): { readonly unit: string; readonly values: readonly number[] } | undefined {
+  const quantities = steps.map((values) => quantityOf(values[paths.indexOf(path)]));
+  if (!quantities.every((one) => one !== undefined)) return undefined;
+  const { unit } = quantities[0];
+  const factors = quantities.every((one) => one.unit === unit)
+    ? { [unit]: "1" }
+    : Object.values(UNITS)
+        .map(({ factors }): { readonly [unit: string]: string } => factors)
+        .find((known) => quantities.every((one) => Object.hasOwn(known, one.unit)));
+  if (factors === undefined) return undefined;
+  const values = quantities.map((one) => (one.value * Number(factors[one.unit])) / Number(factors[unit]));
+  return values.every(Number.isFinite) && new Set(values).size === values.length ? { unit, values } : undefined;
+}
+
+function quantityOf(written: Written): { readonly value: number; readonly unit: string } | undefined {
+  const match = /^(-?[\d.]+(?:e[+-]?\d+)?) ?([\p{L}%°/]*)$/u.exec(String(written));
+  return match === null ? undefined : { value: Number(match[1]), unit: match[2] };
+}

@@ -1,0 +1,210 @@
+/** One metric against the swept parameters, as a table, as CSV and as a figure. */
+import type { Answer, Table } from "../../../reports/answer/answer.ts";
+import { columnTitle } from "../../../reports/answer/cells.ts";
+import type { Figure } from "../../../reports/figure/spec.ts";
+import type { CsvTable } from "../../../reports/study/csv.ts";
+import { SettingWords } from "../../../reports/study/settings.ts";
+import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
+import { MISSED_ALARMS } from "../../study/quantity.ts";
+import { combinationsOf, keyOf, type Series, type SeriesPoint, seriesOf } from "../../study/series.ts";
+import { methodWords, studyFacts } from "../compare/answer.ts";
+import { ArmNames } from "../compare/arm-names.ts";
+import { cellOf, columnFor, type MetricColumn } from "../compare/metric-column.ts";
+import { type Layout, layoutOf, PlotError, type PlotRequest, positionsOf } from "./layout.ts";
+
+/** A point with the names of its panel and line, and its step on the x axis. */
+interface PlacedPoint extends SeriesPoint {
+  readonly panel: string;
+  readonly line: string;
+  readonly step: number;
+}
+
+export interface Plot {
+  readonly study: Study;
+  readonly series: Series;
+  readonly layout: Layout;
+  readonly column: MetricColumn;
+  readonly points: readonly PlacedPoint[];
+  /** In the order of the sweep; one, named "", where there are no facets. */
+  readonly panels: readonly string[];
+  readonly lines: readonly string[];
+}
+
+const pathsOf = (axes: readonly SweptAxis[]) => axes.flatMap(({ paths }) => paths);
+
+/** @throws {PlotError} where the request does not fit the study, or no result has the metric */
+export function plotOf(study: Study, request: PlotRequest): Plot {
+  const layout = layoutOf(study.axes, request);
+  const series = seriesOf(study, request.metric);
+  const means = series.points.flatMap(({ estimate }) => estimate?.mean ?? []);
+  if (means.length === 0)
+    throw new PlotError(
+      `No result has a value of ${request.metric}: the scenario does not measure it. Choose another.`,
+    );
+  const names = new ArmNames(study);
+  const only = (parameters: Parameters, axes: readonly SweptAxis[]) =>
+    Object.fromEntries(pathsOf(axes).flatMap((path) => (path in parameters ? [[path, parameters[path]]] : [])));
+  const xAxes = layout.x === undefined ? [] : [layout.x.axis];
+  const steps = new Map(combinationsOf(xAxes).map((one, step) => [keyOf(one, pathsOf(xAxes)), step]));
+  const placed = series.points.map((point) => ({
+    ...point,
+    panel: names.settings(only(point.parameters, layout.panels)),
+    line: names.label({ protocol: point.protocol, settings: only(point.read, layout.lines) }),
+    step: steps.get(keyOf(point.parameters, pathsOf(xAxes)))!,
+  }));
+  const points = [...new Map(placed.map((one) => [placeOf(one.panel, one.line, one.step), one])).values()];
+  const used = new Set(points.map(({ panel }) => panel));
+  return {
+    study,
+    series,
+    layout,
+    column: columnFor(request.metric, means),
+    points,
+    panels: combinationsOf(layout.panels)
+      .map((one) => names.settings(one))
+      .filter((panel) => used.has(panel)),
+    lines: [...new Set(points.map(({ line }) => line))],
+  };
+}
+
+const placeOf = (panel: string, line: string, step: number) => JSON.stringify([panel, line, step]);
+
+function methodOfPlot({ series }: Plot): string {
+  return methodWords(series.method, { ratios: false, missedAlarms: series.metric === MISSED_ALARMS });
+}
+
+/** The metric's title, with the statistic where the short title of the comparison table omits it. */
+function metricTitle({ column: { metric, title, unit } }: Plot): string {
+  const prefix = metric.startsWith("startup")
+    ? "start-up "
+    : metric.endsWith(".p50") && title !== metric
+      ? "median "
+      : "";
+  return columnTitle({ title: prefix + title, unit });
+}
+
+/** What a reader must know of the results behind the plot. */
+export function plotWarnings({ study, points }: Plot): readonly string[] {
+  const counts = points.flatMap(({ estimate }) => estimate?.n ?? []);
+  const fewest = counts.reduce((least, n) => Math.min(least, n), study.seeds.length);
+  return [
+    ...(study.missing === undefined ? [] : [`The results are incomplete: ${study.missing}.`]),
+    ...study.failures.slice(0, 1).map((one) => `Some simulations failed and are missing here. The first: ${one}`),
+    ...(fewest < study.seeds.length
+      ? [`Some values rest on only ${fewest} of ${study.seeds.length} seeds; --format csv gives n for each.`]
+      : []),
+  ];
+}
+
+/** A table with a row for each x value, a column for each line, and a group of rows for each panel. */
+export function plotAnswer(plot: Plot): Answer {
+  const { study, layout, column, points, panels, lines } = plot;
+  const x = layout.x && new SettingWords(study).axis(layout.x.axis);
+  const byPlace = new Map(points.map((one) => [placeOf(one.panel, one.line, one.step), one.estimate]));
+  const cell = (panel: string, line: string, step: number) =>
+    cellOf(byPlace.get(placeOf(panel, line, step)), column.perBase);
+  const table: Table = {
+    id: plotName(plot),
+    caption: `Results for ${metricTitle(plot)}${x === undefined ? "" : ` by ${x.title}`}`,
+    columns: (x === undefined ? [column.title] : lines).map((title) => ({
+      title,
+      unit: column.unit,
+      showsIntervals: true,
+    })),
+    groups: panels.map((heading) => ({
+      heading,
+      rows:
+        x === undefined
+          ? lines.map((label) => ({ label, cells: [cell(heading, label, 0)] }))
+          : x.steps.map((value, step) => ({
+              label: `${x.title} ${value}`,
+              cells: lines.map((line) => cell(heading, line, step)),
+            })),
+    })),
+    notes: [],
+  };
+  return {
+    title: study.title,
+    facts: studyFacts(study),
+    tables: [table],
+    headline: [],
+    method: methodOfPlot(plot),
+    sections: [],
+    figures: [],
+    warnings: plotWarnings(plot),
+    next: [],
+  };
+}
+
+/** A row for each protocol and combination of swept values, unrounded and in the metric's own unit. */
+export function plotCsv({ study, series: { metric, method, points } }: Plot): CsvTable {
+  const paths = pathsOf(study.axes);
+  const name = metric === MISSED_ALARMS && method !== "none" ? "wilson-design-effect" : method;
+  return {
+    columns: ["protocol", ...paths, "metric", "mean", "low", "high", "n", "method"],
+    rows: points.map(({ protocol, parameters, estimate }) => [
+      protocol,
+      ...paths.map((path) => parameters[path]),
+      metric,
+      estimate?.mean,
+      estimate?.interval?.low,
+      estimate?.interval?.high,
+      estimate?.n ?? 0,
+      estimate?.interval === undefined ? "none" : name,
+    ]),
+  };
+}
+
+/** More do not fit on a page. Own choice. */
+const PANELS_MAX = 24;
+const LINES_MAX = 24;
+
+/** The plot as a figure, without values that are infinite. @throws {PlotError} where it would be unreadable or empty */
+export function plotFigure(plot: Plot): Figure {
+  const { study, layout, column, points, panels, lines } = plot;
+  if (panels.length > PANELS_MAX || lines.length > LINES_MAX)
+    throw new PlotError(
+      `The figure would have ${panels.length} panels and ${lines.length} lines; at most ${PANELS_MAX} and ${LINES_MAX} fit. Choose other parameters for --by and --facet, or use --format csv.`,
+    );
+  const words = new SettingWords(study);
+  const { x } = layout;
+  const positions = x && positionsOf(x.axis, x.path);
+  const categories = x === undefined ? { title: "", steps: [""] } : words.axis(x.axis);
+  const readsX = ({ read }: PlacedPoint) => x === undefined || x.axis.paths.some((path) => path in read);
+  const marks = [...Map.groupBy(points, ({ panel, line }) => placeOf(panel, line, 0)).values()].flatMap((own) => {
+    const isConstant = !own.some(readsX);
+    return (isConstant ? own.slice(0, 1) : own).flatMap(({ panel, line, step, estimate }) => {
+      if (estimate === undefined || !Number.isFinite(estimate.mean)) return [];
+      const { mean, interval } = estimate;
+      const { perBase } = column;
+      return {
+        panel,
+        line,
+        x: isConstant ? null : (positions?.values[step] ?? categories.steps[step]),
+        mean: mean * perBase,
+        ...(interval && { low: interval.low * perBase, high: interval.high * perBase }),
+      };
+    });
+  });
+  if (marks.length === 0) throw new PlotError(`All values of ${column.metric} are infinite: use --format table.`);
+  const hasGaps = points.some(({ estimate }) => !Number.isFinite(estimate?.mean));
+  const seeds = study.seeds.length === 1 ? "" : `${study.seeds.length} seeds, 95 % intervals. `;
+  return {
+    x:
+      x === undefined || positions === undefined
+        ? { title: categories.title, categories: categories.steps }
+        : { title: columnTitle({ title: words.name(x.path), unit: positions.unit }), values: positions.values },
+    yTitle: metricTitle(plot),
+    panels,
+    lines,
+    marks,
+    note: `${seeds}${methodOfPlot(plot)}${hasGaps ? " Infinite and undefined values are not drawn." : ""}`,
+  };
+}
+
+/** A name for files and labels: "deliveryRatio-by-nodes.count". */
+export function plotName({ series, layout: { x, panels, lines } }: Plot): string {
+  const by = x === undefined ? [] : ["by", x.path];
+  const facets = lines.length === 0 ? [] : ["facet", ...panels.map(({ paths }) => paths[0])];
+  return [series.metric, ...by, ...facets].join("-").replace(/[^\w.-]/g, "_");
+}

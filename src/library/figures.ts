@@ -1,0 +1,54 @@
+/** Reads a result folder for tables and figures, and writes figures into it. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { figureSpec } from "../../reports/figure/spec.ts";
+import { openResults } from "../experiment/store/open-results.ts";
+import { RESULTS_FILE } from "../experiment/sweep/store-file.ts";
+import type { Study } from "../experiment/sweep/study.ts";
+import { PlotError } from "../features/plot/layout.ts";
+import { type Plot, plotFigure, plotName } from "../features/plot/plot.ts";
+import { studyOfRun } from "../verdict/one-world.ts";
+import { makeFolder } from "./make-folder.ts";
+import { writeOwn } from "./own-files.ts";
+import { storedStudy } from "./sweep/stored-study.ts";
+
+const FIGURES_FOLDER = "figures";
+const EXTENSIONS = { svg: "svg", png: "png", "vega-lite": "vl.json" } as const;
+/** 360 dpi at the figure's size in print. */
+const PNG_SCALE = 5;
+
+const isSweep = (folder: string) => existsSync(join(folder, RESULTS_FILE));
+
+/**
+ * The study in the folder of a sweep or a run.
+ * @param metric the path of a metric that the study must hold
+ * @throws {SweepStoreError | StoreError} where the folder has no results, or damaged ones
+ */
+export async function folderStudy(folder: string, metric?: string): Promise<Study> {
+  if (isSweep(folder)) return await storedStudy(folder, metric?.split(".").slice(0, 1));
+  return studyOfRun((await openResults(folder)).result);
+}
+
+/**
+ * Writes a figure into a sweep's folder.
+ * @returns its path from the folder
+ * @throws {PlotError | SweepStoreError} the latter where it would replace a file that somebody else wrote or changed
+ */
+export async function writeFigure(folder: string, plot: Plot, format: keyof typeof EXTENSIONS): Promise<string> {
+  // `run` replaces its folder as a whole, and refuses one that holds other files.
+  if (!isSweep(folder))
+    throw new PlotError(
+      `${folder} holds a single run. Figures need a sweep: use \`resonance sweep\`, or --format table.`,
+    );
+  const spec = figureSpec(plotFigure(plot));
+  const path = `${FIGURES_FOLDER}/${plotName(plot)}.${EXTENSIONS[format]}`;
+  const content = async () => {
+    if (format === "vega-lite") return `${JSON.stringify(spec, undefined, 2)}\n`;
+    const svg = await (await import("../../reports/render/svg.ts")).renderSpec(spec);
+    return format === "svg" ? svg : (await import("../../reports/render/png.ts")).renderPng(svg, PNG_SCALE);
+  };
+  const files = { [path]: await content() };
+  makeFolder(join(folder, FIGURES_FOLDER));
+  writeOwn(folder, files);
+  return path;
+}

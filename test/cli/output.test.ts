@@ -1,0 +1,43 @@
+/** Tables and figures from `sweep` and `report`. */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { sweepHere } from "../support/threads-here.ts";
+import { calledIn } from "./call.ts";
+import { SCENARIO, temporaryFolder } from "./temporary.ts";
+
+sweepHere();
+const temporary = temporaryFolder();
+temporary.write("three.yaml", SCENARIO);
+afterAll(() => temporary.remove());
+const called = (...words: readonly string[]) => calledIn(temporary.folder, ...words);
+
+describe("--metric", () => {
+  it.each([
+    "--metric energy",
+    "--metric energyJ --by delta",
+    "--metric energyJ --json",
+    "--by protocols.deadband.delta",
+    "--format svg",
+  ])("refuses `sweep %s` before it simulates", async (flags) => {
+    const ended = await called("sweep", "./three.yaml", "--out", "./refused", ...flags.split(" "));
+    expect(ended).toMatchObject({ code: 2, stdout: "" });
+    expect(existsSync(join(temporary.folder, "refused"))).toBe(false);
+  });
+
+  it("gives the same CSV from sweep and report, and a figure that replaces no edited one", async () => {
+    // Not among the metrics that every study holds.
+    const metric = ["--metric", "energyByStateJ.sleep"];
+    const swept = await called("sweep", "./three.yaml", "--seeds", "2", "--out", "./out", ...metric, "--format", "csv");
+    const rows = swept.stdout.trim().split("\r\n").slice(1);
+    expect(rows.map((row) => Number(row.split(",")[3]) > 0)).toEqual([true, true, true, true]);
+    expect((await called("report", "./out", ...metric, "--format", "csv")).stdout).toBe(swept.stdout);
+
+    const draw = () => called("report", "./out", ...metric, "--format", "svg");
+    const file = join(temporary.folder, (await draw()).stdout.trim());
+    expect(readFileSync(file, "utf8")).toMatch(/^<svg/);
+    writeFileSync(file, "edited");
+    expect((await draw()).code).toBe(2);
+    expect(readFileSync(file, "utf8")).toBe("edited");
+  });
+});

@@ -45,7 +45,7 @@ const PANEL = { alone: 195, several: 140, height: 125, gap: 14 };
 const KEY = { height: 12, sample: 26, gap: 5 };
 /** Positive values that span this factor get a logarithmic axis. Own choice. */
 const LOG_SPAN = 50;
-/** Up to so many x values are the ticks of a logarithmic axis. */
+/** Up to so many x values are the ticks of their axis. */
 const TICKS_MAX = 7;
 
 function isLogarithmic(values: readonly number[]): boolean {
@@ -150,7 +150,7 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
   const text = { labelFontSize: FONT_SIZE, titleFontSize: FONT_SIZE, titleFontWeight: "normal" };
   const spec = {
     $schema: "https://vega.github.io/schema/vega-lite/v6.json",
-    title: { text: proseLines(note, "", Math.floor(fullWidth / (0.7 * CHARACTER_WIDTH))), orient: "bottom" },
+    title: { text: proseLines(note, "", Math.floor(fullWidth / CHARACTER_WIDTH)), orient: "bottom" },
     spacing: 6,
     vconcat: [key, { data: { values: marks }, ...chart }],
     config: {
@@ -158,7 +158,7 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
       font: "Helvetica, Arial, sans-serif",
       padding: 3,
       view: { stroke: "#888888" },
-      axis: { ...text, gridColor: "#e6e6e6", tickSize: 3, labelOverlap: "greedy", labelSeparation: 3 },
+      axis: { ...text, domain: false, gridColor: "#e6e6e6", tickSize: 3, labelOverlap: "greedy", labelSeparation: 3 },
       line: { strokeWidth: 1.3 },
       rule: { strokeWidth: 1.3 },
       title: { fontSize: FONT_SIZE - 2, fontWeight: "normal", color: "#444444", anchor: "start", offset: 6 },
@@ -170,18 +170,17 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
 
 function numericAxis(title: string, values: readonly number[]) {
   const isLog = isLogarithmic(values);
-  const ticks = isLog && values.length <= TICKS_MAX ? { values } : { tickCount: 5 };
+  const ticks = values.length <= TICKS_MAX ? { values: values.toSorted((a, b) => a - b) } : { tickCount: 5 };
   return {
     field: "x",
     type: "quantitative",
     title: isLog ? `${title}, log scale` : title,
-    scale: { ...(isLog ? { type: "log" } : { zero: false }), nice: false, padding: 8 },
+    scale: { ...(isLog ? { type: "log" } : { zero: false }), nice: false, padding: 14 },
     axis: {
       ...ticks,
       grid: false,
       format: ",~r",
-      labelFlush: 20,
-      ...(values.every(Number.isInteger) && { tickMinStep: 1 }),
+      labelFlush: false,
     },
   };
 }

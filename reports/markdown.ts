@@ -12,7 +12,7 @@ export function metricsMarkdown(result: RunResult): string {
   const blocks = [
     list(notesOf(result)),
     ...comparison.sections.map(({ title, rows }) => `## ${markdownText(title)}\n\n${table(comparison, rows)}`),
-    `## Digests\n\n${list(protocols.map(([name, { digest }]) => `${name}: ${digest}`))}`,
+    `## Digests of resonance-sim ${markdownText(result.version)}\n\n${list(protocols.map(([name, { digest }]) => `${name}: ${digest}`))}`,
     result.assumptions.length > 0 ? `## Assumptions\n\n${list(result.assumptions)}` : "",
   ];
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;

@@ -58,7 +58,7 @@ function footer(result: RunResult, width: number, style: Style): readonly string
   const digests = Object.values(result.protocols).map(({ digest }, i) => `  ${padEnd(names[i]!, longest)}  ${digest}`);
   return [
     "",
-    style.bold("Digest (the same on every machine)"),
+    style.bold(`Digest (resonance-sim ${printable(result.version)}, the same on every machine)`),
     ...digests,
     ...sentences("Assumptions", result.assumptions, width, style),
   ];

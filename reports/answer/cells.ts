@@ -7,6 +7,8 @@ const DIGITS = 3;
 const EXTRA_DECIMALS_MAX = 1;
 /** An interval whose two sides differ by no more than this factor is shown as ± the longer one. Own choice. */
 const SYMMETRIC = 1.5;
+/** So is one whose longer side is within this share of the value. Own choice. */
+const NARROW = 0.1;
 
 function decimalsOf(value: number): number {
   return value === 0 ? 0 : Math.min(20, Math.max(0, DIGITS - 1 - Math.floor(Math.log10(Math.abs(value)))));
@@ -37,7 +39,7 @@ export function digitsOf({ value, low, high }: Measured): {
   const usual = decimalsOf(value === 0 ? radius : value);
   const decimals = usual > 0 && radius < 10 ** -usual ? usual + EXTRA_DECIMALS_MAX : usual;
   const [from, to] = outward(low, high, decimals);
-  const isSymmetric = radius <= SYMMETRIC * Math.min(value - low, high - value) || radius <= 0.01 * Math.abs(value);
+  const isSymmetric = radius <= SYMMETRIC * Math.min(value - low, high - value) || radius <= NARROW * Math.abs(value);
   return {
     value: fixed(value, decimals),
     low: fixed(from, decimals),

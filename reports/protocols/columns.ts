@@ -1,11 +1,10 @@
-/** What tables of protocols tell of each, on pages and in terminals. */
+/** What tables of protocols tell of each on pages. */
 import type { Measures } from "../../src/experiment/sweep/study.ts";
 import { isWriter } from "../../src/verdict/contest.ts";
 import { typicalOf } from "../../src/verdict/spread.ts";
-import { count, duration } from "../number.ts";
-import { type ColumnOf, columnLines, printable, type Style, widthOf } from "../text.ts";
+import { duration } from "../number.ts";
+import type { ColumnOf } from "../text.ts";
 import { bytesWords, type Gauge, short } from "./gauge.ts";
-import { isAsWritten } from "./names.ts";
 import type { Summary } from "./summary.ts";
 import { answeredWords, costWords, missedWords, shareWords } from "./words.ts";
 
@@ -53,23 +52,11 @@ export function columnOf(
   };
 }
 
-/** What the scenario calls each; left out where answers call them the same. */
-export function scenarioColumns(rows: readonly Summary[]): readonly TableColumn[] {
-  if (rows.every(({ label, named }) => isAsWritten(label, named))) return [];
-  return [{ title: "in the scenario", isText: true, cell: ({ named }) => named.protocol }];
-}
-
 /** What was chosen of the swept settings; left out where rows are called by them, and where language models have none. */
 export function settingsColumns(rows: readonly Summary[]): readonly TableColumn[] {
   if (rows.some(({ label, settings }) => label === settings)) return [];
   if (rows.every(({ arm, settings }) => settings === "" && isWriter(arm))) return [];
   return [{ title: "settings", isText: true, cell: ({ settings }) => (settings === "" ? "as given" : settings) }];
-}
-
-/** Over how many worlds each was simulated, where that differs: who is clearly beaten gets no more. */
-export function worldsColumns(rows: readonly Summary[]): readonly TableColumn[] {
-  if (new Set(rows.map(({ worlds }) => worlds)).size < 2) return [];
-  return [{ title: "worlds", cell: ({ worlds }) => count(worlds) }];
 }
 
 /** What else it takes, beside what decides: energy where a radio draws it, and bytes. */
@@ -116,27 +103,4 @@ export function carryingColumns(rows: readonly Summary[]): readonly TableColumn[
 function delayWords(seconds: number | undefined): string {
   if (seconds === undefined) return NOT_KNOWN;
   return seconds < 1 ? "less than 1 s" : duration(Number(seconds.toPrecision(2)));
-}
-
-const GAP = "  ";
-/** Columns that are shown however narrow the terminal: what it costs, and what is missed. */
-const DECIDING = 2;
-
-/** A row for each: the columns that decide, and others as far as they fit. */
-export function tableLines(
-  rows: readonly Summary[],
-  columns: readonly TableColumn[],
-  { width, style }: { readonly width: number; readonly style: Style },
-): readonly string[] {
-  const roomFor = ({ title, cell }: TableColumn) =>
-    Math.max(widthOf(title), ...rows.map((one) => widthOf(printable(cell(one)))));
-  const names: TableColumn = { title: "", isText: true, cell: ({ label }) => label };
-  let room = width - roomFor(names);
-  const shown = columns.filter((column, i) => {
-    const own = GAP.length + roomFor(column);
-    const isShown = room >= own || i < DECIDING;
-    if (isShown) room -= own;
-    return isShown;
-  });
-  return columnLines([names, ...shown], rows, style.dim);
 }

@@ -57,7 +57,7 @@ export interface StudyComparison {
 export const LIFETIME = "lifeDays.firstDead";
 
 const TRAFFIC = ["transmissions", "bytesOnAir", "deliveryRatio", "latencyS.p50"];
-const INFERENCE = ["tokensPerS", "firstTokenS.p50", "answerS", "answerTokenJ", "bytesOnAir"];
+const INFERENCE = ["tokensPerS", "firstTokenS.p50", "answerS", "answerTokenJ"];
 
 /** Where nodes died during the run, their energy says nothing: the dead draw none. */
 const PRIMARY: { readonly [kind in Kind]: string } = {

@@ -1,6 +1,5 @@
 /** What results say of LoRa radios, and that short forms mean the same as long ones. */
 import { expect, it } from "vitest";
-import { renderInShort } from "../../reports/in-short.ts";
 import { runText, scenarioOf } from "../support/scenarios.ts";
 
 const FIELD = (radio: string, protocols: string) => `title: field
@@ -29,12 +28,6 @@ it("nothing is said of TCP, keep-alives or sleeping neighbours, which LoRa does 
   const both = said("{ meshtastic: , send-all: }");
   expect(both).not.toMatch(strange);
   expect(both).toMatch(/Datagrams travel in 6LoWPAN packets/);
-});
-
-it("says how much arrives and how busy the channel is, where one of LoRa's protocols is compared", () => {
-  const told = (protocols: string) => renderInShort(runText(FIELD("lora", protocols)));
-  expect(told("{ meshtastic: }")).toMatch(/delivered +channel use/);
-  expect(told("{ send-all: }")).not.toContain("channel use");
 });
 
 it("warns where chance places MeshCore's repeaters", () => {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { renderMarkdown } from "../../reports/markdown.ts";
-import { runAnswerOf } from "../../reports/verdict/run.ts";
+import { metricsMarkdown } from "../../reports/markdown.ts";
+import { runAnswer } from "../../src/features/compare/answer.ts";
+import { renderMarkdown } from "../../src/features/compare/run-text.ts";
 import { sample } from "./sample.ts";
 
 /** The number of cells of each table line. */
@@ -13,20 +14,20 @@ function widths(markdown: string): readonly number[] {
 
 describe("Markdown", () => {
   const markdown = renderMarkdown(sample);
-  const { headline, certainty } = runAnswerOf(sample);
+  const { headline } = runAnswer(sample);
 
   it("has the same numbers as the table", () => {
     expect(markdown).toContain("|  | resonance | mqtt | resonance ÷ mqtt |\n| --- | ---: | ---: | ---: |");
-    expect(markdown).toContain("seed hall-1 · 50 nodes · 6 h · resonance-sim 0.1.0");
+    expect(markdown).toContain("50 nodes, 6 h, seed hall-1");
     expect(markdown).toContain("| messages originated | 1,095 | 12,000 | 0.0912× |");
     expect(markdown).toContain("| delivery ratio, % | n/a | 100.0 |  |");
     expect(markdown).toContain("- mqtt: fedcba9876543210");
-    expect(markdown).toContain(`\n\n**Verdict.** ${`${headline} ${certainty}`.replaceAll("`", "\\`")}\n\n`);
+    expect(markdown).toContain(`\n\n${headline.join(" ")}\n\n`);
     expect(markdown).toContain("- The series has 3 gaps.");
   });
 
   it("is well formed, whatever the names", () => {
-    expect(new Set(widths(markdown))).toEqual(new Set([4]));
+    expect(new Set(widths(metricsMarkdown(sample)))).toEqual(new Set([4]));
     const odd = {
       ...sample,
       scenario: "a | b\n# c",

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { compare } from "../../reports/rows.ts";
-import { renderTable } from "../../reports/table.ts";
 import { widthOf } from "../../reports/text.ts";
-import { runAnswerOf } from "../../reports/verdict/run.ts";
 import type { Metrics, RunResult } from "../../src/experiment/result.ts";
+import { runAnswer } from "../../src/features/compare/answer.ts";
+import { renderTable } from "../../src/features/compare/run-text.ts";
 import { mqttMetrics, resonanceMetrics, sample } from "./sample.ts";
 
 const wide = renderTable(sample, { width: 120, colour: false });
@@ -22,15 +22,8 @@ function cells(table: string, label: string): readonly string[] {
 
 describe("the table", () => {
   it("says first what was run", () => {
-    expect(wide.split("\n").slice(0, 3)).toEqual([
-      "Vibration monitoring in a factory hall",
-      "seed hall-1 · 50 nodes · 6 h · resonance-sim 0.1.0",
-      "",
-    ]);
-    const { headline, certainty } = runAnswerOf(sample);
-    const [verdict, notes] = wide.split("\n\n").slice(1);
-    expect(verdict!.replaceAll("\n", " ")).toBe(`Verdict: ${headline} ${certainty}`);
-    expect(notes).toBe("resonance: θ = 0.35 is 21 Hz here");
+    expect(wide.split("\n")[0]).toBe("Vibration monitoring in a factory hall: 50 nodes, 6 h, seed hall-1");
+    expect(wide.replaceAll("\n", " ")).toContain(runAnswer(sample).headline.join(" "));
   });
 
   it("puts protocols side by side, with ratios to MQTT", () => {
@@ -136,13 +129,13 @@ describe("the table", () => {
     const table = renderTable({ ...sample, protocols, warnings }, { width: 100, colour: false });
     expect(table).toContain("\na, b: Same.\na: Own.\n");
     expect(table.match(/Dropped/g)).toHaveLength(1);
-    expect(table).toContain("- a, b: Dropped.\n  - Gaps.");
+    expect(table).toContain("Warning: a, b: Dropped.\nWarning: Gaps.");
   });
 
   it("ends with digests, warnings and assumptions", () => {
     const tail = wide.slice(wide.indexOf("Digest"));
     expect(tail).toMatch(/resonance\s+0123456789abcdef\n\s+mqtt\s+fedcba9876543210/);
-    expect(tail).toContain("- The series has 3 gaps.");
+    expect(wide).toContain("Warning: The series has 3 gaps.");
     expect(tail).toContain("- Routing is a static tree");
     expect(tail.endsWith("\n")).toBe(true);
   });

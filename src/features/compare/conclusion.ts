@@ -138,7 +138,7 @@ function causesSentence(findings: Findings): string | undefined {
     const factor = significant(Math.exp(meanOf(logsByCause.map((logs) => logs.get(cause)!))));
     return `${i === 0 ? "a factor of " : ""}${factor} ${i === 0 ? "comes " : ""}from ${cause}`;
   });
-  return `${groups.length === 1 ? "Of this" : "In the geometric mean"}, ${factors.join(", ")}.`;
+  return `${groups.length === 1 ? "Of this" : "In the geometric mean"}, ${factors.slice(0, -1).join(", ")}${factors.length > 1 ? ", and " : ""}${factors.at(-1)}.`;
 }
 
 /** So many equals are named. */

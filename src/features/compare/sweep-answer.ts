@@ -3,6 +3,8 @@ import type { Answer } from "../../../reports/answer/answer.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
 import { worded } from "../../../reports/verdict/worded.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
+import { contestOf } from "../../verdict/contest.ts";
+import { simulatedOf } from "../../verdict/spread.ts";
 import type { Verdict } from "../../verdict/verdict.ts";
 import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
 
@@ -48,4 +50,13 @@ export function sweepAnswer(
       ...(isOpen ? [`The seeds ran out before the ranking was certain; try --seeds ${2 * study.seeds.length}.`] : []),
     ],
   };
+}
+
+/** The first sentence of the conclusion so far; `undefined` before every side has a protocol with results for all of its settings. */
+export function firstLook(study: Study): string | undefined {
+  const open = new Set(study.arms.filter((arm) => simulatedOf(arm).length === 0).map(({ protocol }) => protocol));
+  const arms = study.arms.filter(({ protocol }) => !open.has(protocol));
+  if (arms.length === 0 || contestOf(arms).contestants.length < contestOf(study.arms).contestants.length)
+    return undefined;
+  return `First look: ${comparisonAnswer({ ...study, arms }).headline[0]}`;
 }

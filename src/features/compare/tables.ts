@@ -59,7 +59,11 @@ export function comparisonTable({ study, comparison, names }: Findings): Table {
     groups: groups.map((group) => ({ heading: names.settings(group.factors), rows: rowsOf(group) })),
     notes: [
       ...(arms.some(({ failing }) => failing !== undefined && failing !== "oracle")
-        ? [`† Misses the reliability target: ${targetOf(study)}.`]
+        ? [
+            comparison.primary === "tokensPerS"
+              ? "† Generates no token in the time simulated: set a longer duration."
+              : `† Misses the reliability target: ${targetOf(study)}.`,
+          ]
         : []),
       ...(arms.some(({ failing }) => failing === "oracle")
         ? ["* Its encoder reads the ground truth, as no real node can."]

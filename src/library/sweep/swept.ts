@@ -1,8 +1,10 @@
 /** A study as people ask for it: with as many worlds as its verdict takes, and with what happens if something breaks. */
-import { firstLook, leaderOf } from "../../../reports/study/first-look.ts";
+
+import { leaderOf } from "../../../reports/study/first-look.ts";
 import { isFlipSettled } from "../../../reports/study/flip/judge.ts";
 import { codeIdentity } from "../../bundle/code-identity.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
+import { firstLook } from "../../features/compare/sweep-answer.ts";
 import { beatenIn } from "../../verdict/beaten.ts";
 import { areDecided, expectationsOf } from "../../verdict/expectations.ts";
 import { verdictOfStudy } from "../../verdict/verdict.ts";

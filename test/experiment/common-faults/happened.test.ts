@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { renderInShort } from "../../../reports/in-short.ts";
 import { whatHappened } from "../../../src/experiment/common-faults/happened.ts";
+import { renderInShort } from "../../../src/features/compare/run-text.ts";
 import { runText } from "../../support/scenarios.ts";
 
 const DAY_S = 86_400;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { firstLook } from "../../../reports/study/first-look.ts";
+import { firstLook } from "../../../src/features/compare/sweep-answer.ts";
 import { studyOf } from "../../verdict/made-study.ts";
 
 describe("a first look", () => {
@@ -10,7 +10,7 @@ describe("a first look", () => {
 
   it("says what the first world shows, and that this is rough", () => {
     const said = firstLook(studyOf(arms, 1, 1));
-    expect(said).toMatch(/^First look: In this one world, .*Resonance.* More worlds make sure\.$/);
+    expect(said).toMatch(/^First look: Resonance .*0\.33\d times/);
   });
 
   it("waits until MQTT and Resonance both have a result", () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { studyInShort } from "../../../reports/study/in-short.ts";
 import { filesOf } from "../../../reports/study/page.ts";
 import { viewOf } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
 import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { sweepText } from "../../support/sweep-text.ts";
 import { range, varied } from "./made-flip.ts";
 
 const flipOf = (study: Study) => viewOf(study, verdictOfStudy(study)).flip!;
@@ -65,7 +65,7 @@ describe("what would turn a verdict", () => {
     expect(page).toContain("Who misses too many alarms, or delivers too few messages, does not do the work");
     expect(page).toContain("&lt;b&gt;soon");
     expect(String(files["data/flip.csv"]).split("\r\n")).toHaveLength(1 + 4 + 1);
-    expect(studyInShort(viewOf(study, verdict))).toContain("1 setting would turn the verdict.");
+    expect(sweepText(study)).toContain("1 setting would turn the verdict.");
     const { flip, ...plain } = study;
     expect(String((await filesOf(viewOf(plain, verdict)))["report.html"])).not.toContain("What would turn the verdict");
   });

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { studyInShort } from "../../../reports/study/in-short.ts";
 import { filesOf } from "../../../reports/study/page.ts";
 import { viewOf } from "../../../reports/study/view.ts";
 import type { Study } from "../../../src/experiment/sweep/study.ts";
@@ -7,6 +6,7 @@ import { silenceMapOf } from "../../../src/verdict/silence-map.ts";
 import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf } from "../../support/studies.ts";
+import { sweepText } from "../../support/sweep-text.ts";
 
 const SAMPLING = axisOf("sensor.every", ["10 s", "1 min", "10 min"], false);
 const POLLING = axisOf("radio.leaves.pollInterval", ["5 s", "1 min"], false);
@@ -51,7 +51,7 @@ describe("when silence pays", () => {
       "Reporting only changes pays in 4 of 6 cases: the first battery lasts up to 2.5 times as long, 5 instead of 2 years (sampling interval 10 s, polling interval 5 s). Any will do where the sampling interval is 10 min.",
     );
     expect(answer.sentences).toEqual(["All 3 worlds agree on each cell."]);
-    expect(studyInShort(viewIn(studyOf(PAYING)))).toContain("Any will do where");
+    expect(sweepText(studyOf(PAYING))).toContain("Any will do where");
   });
 
   it("is never, where nothing lasts longer: any will do", () => {

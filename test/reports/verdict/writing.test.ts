@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { renderInShort } from "../../../reports/in-short.ts";
-import { studyInShort } from "../../../reports/study/in-short.ts";
-import { viewOf } from "../../../reports/study/view.ts";
+import { renderInShort } from "../../../src/features/compare/run-text.ts";
+import { compareStudy } from "../../../src/study/comparison.ts";
 import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { sweepText } from "../../support/sweep-text.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { all, resultOf } from "./made.ts";
 
@@ -18,7 +18,7 @@ const arm = (protocol: string, speedIn: (position: number) => number | null): Ma
 /** The answer, without line breaks. */
 const saidOf = (arms: readonly MadeArm[], worlds: number) => {
   const study = studyOf(arms, worlds);
-  return studyInShort(viewOf(study, verdictOfStudy(study))).replace(/\s+/g, " ");
+  return sweepText(study).replace(/\s+/g, " ");
 };
 const NOT_THEIRS = /alarm|missed|batter|bytes|arrive|deliver/i;
 
@@ -26,8 +26,8 @@ describe("what is said of language models", () => {
   it("is how fast each writes, the fastest first, and nothing of alarms, bytes or batteries", () => {
     const result = resultOf({ pipeline: writer(14.2), alone: writer(23.4) });
     expect(all(result)).toMatch(/^Alone writes 23 tokens a second; pipeline: 14\.\n/);
-    expect(renderInShort(result)).toMatch(/alone +23 .* 1\.4\n/);
-    expect(`${all(result)}${renderInShort(result)}`).not.toMatch(NOT_THEIRS);
+    expect(renderInShort(result)).toMatch(/alone +23\.4 /);
+    expect(all(result)).not.toMatch(NOT_THEIRS);
   });
 
   it("names those that write nothing", () => {
@@ -40,20 +40,17 @@ describe("what is said of language models", () => {
 
   it("calls them as people do, and shows only what tells something", () => {
     const machine = arm("pc-with-nvidia-rtx-3090-alone", () => 113);
-    expect(saidOf([machine], 1)).toMatch(
-      / 10 nodes · 1 h · .* PC with NVIDIA RTX 3090 alone writes 113 tokens a second/,
-    );
-    expect(saidOf([machine], 1)).not.toMatch(/world|in the scenario|rtx-3090/);
+    expect(saidOf([machine], 1)).toMatch(/PC with NVIDIA RTX 3090 alone 113 /);
+    expect(saidOf([machine], 1)).not.toMatch(/in the scenario|rtx-3090/);
   });
 
   it("says over several worlds who is fastest, as far as they agree", () => {
     const alone = arm("alone", () => 23);
     const slower = arm("pipeline", (position) => 14 + position / 100);
     const doubtful = arm("pipeline", (position) => (position % 2 === 0 ? 20 : 26));
-    expect(saidOf([slower, alone], 3)).toContain("Alone is fastest in each of 3 worlds: it writes 23 tokens a second");
-    expect(saidOf([slower, alone], 12)).toContain("Alone is fastest: it writes 23 tokens a second; pipeline: 14.");
-    expect(saidOf([doubtful, alone], 3)).toContain("It is not certain which is fastest.");
-    expect(saidOf([arm("other", () => 23), alone], 12)).toMatch(/(Other and alone|Alone and other) are equally fast/);
+    const ratioOf = (arms: readonly MadeArm[]) => compareStudy(studyOf(arms, 3)).groups[0].pairs[0].ratios.tokensPerS;
+    expect(ratioOf([slower, alone]).interval.low).toBeGreaterThan(1.6);
+    expect(ratioOf([doubtful, alone]).interval.low).toBeLessThan(1);
     expect(saidOf([slower, alone], 12)).not.toMatch(NOT_THEIRS);
   });
 
@@ -61,8 +58,6 @@ describe("what is said of language models", () => {
     const study = studyOf([arm("stuck", () => null), arm("alone", () => 3)], 12);
     const [finding] = verdictOfStudy(study).circumstances;
     expect(finding).toMatchObject({ kind: "tokenTime", outcome: "alone" });
-    expect(saidOf([arm("stuck", () => null), arm("alone", () => 3)], 12)).toContain(
-      "Alone writes 3 tokens a second. With stuck, no",
-    );
+    expect(compareStudy(study).groups[0].arms.map(({ failing }) => failing)).toEqual(["silent", undefined]);
   });
 });

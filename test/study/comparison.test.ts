@@ -1,0 +1,107 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { digitsOf } from "../../reports/answer/cells.ts";
+import { answerLatex } from "../../reports/answer/latex.ts";
+import { answerMarkdown } from "../../reports/answer/markdown.ts";
+import { answerText } from "../../reports/answer/terminal.ts";
+import { comparisonAnswer } from "../../src/features/compare/answer.ts";
+import { compareStudy, LIFETIME } from "../../src/study/comparison.ts";
+import { meanEstimate, methodOf, ratioEstimate } from "../../src/study/estimate.ts";
+import { studyOfRun } from "../../src/verdict/one-world.ts";
+import { CASES } from "../reports/study/cases.ts";
+import { circumstancesOf, madeUp } from "../support/made-studies.ts";
+import { runShipped } from "../support/scenarios.ts";
+
+describe("an estimate over seeds", () => {
+  it("has Student's interval, as R's t.test gives for the sleep data of Student (1908)", () => {
+    const { mean, interval } = meanEstimate([1.2, 2.4, 1.3, 1.3, 0, 1, 1.8, 0.8, 4.6, 1.4], "student");
+    expect(mean).toBeCloseTo(1.58, 10);
+    expect(interval.low).toBeCloseTo(0.7001142, 6);
+    expect(interval.high).toBeCloseTo(2.4598858, 6);
+  });
+
+  it("has none with one seed, and a wider one where the results decided when to stop", () => {
+    const values = [5, 7, 6, 4, 8, 5, 6, 7, 5, 6];
+    expect(meanEstimate([3, undefined], "student")).toEqual({ mean: 3, n: 1 });
+    expect(meanEstimate(values, "anytime-valid").interval.high).toBeGreaterThan(
+      meanEstimate(values, "student").interval.high,
+    );
+    const study = madeUp();
+    expect([madeUp({ worlds: 1 }), study, { ...study, isUntilCertain: true }].map(methodOf)).toEqual([
+      "none",
+      "student",
+      "anytime-valid",
+    ]);
+  });
+
+  it("pairs ratios by seed, so that what the seeds share cancels", () => {
+    const { mean, interval, n } = ratioEstimate([2, 20, 200, 7], [1, 10, 100, undefined], "student");
+    expect([mean, interval.low, interval.high, n].map((value) => Number(value.toFixed(9)))).toEqual([2, 2, 2, 3]);
+  });
+
+  it("is never printed with a narrower interval than it has", () => {
+    const size = fc.double({ min: 0.01, max: 1e6, noNaN: true });
+    const read = (text: string) => Number(text.replaceAll(",", ""));
+    fc.assert(
+      fc.property(size, fc.double({ min: 0.001, max: 0.9, noNaN: true }), (value, part) => {
+        const [low, high] = [value * (1 - part), value * (1 + part)];
+        const shown = digitsOf({ value, low, high });
+        expect(read(shown.low)).toBeLessThanOrEqual(low * (1 + 1e-5));
+        expect(read(shown.high)).toBeGreaterThanOrEqual(high * (1 - 1e-5));
+      }),
+    );
+  });
+});
+
+describe("the comparison of a study", () => {
+  it("has a row for each setting, a group for each factor, and all seeds in each", () => {
+    const { groups } = compareStudy(
+      madeUp({ thresholds: [0.1, 0.35], circumstances: circumstancesOf({ "nodes.count": 2 }), worlds: 5 }),
+    );
+    expect(groups.map(({ arms }) => arms.length)).toEqual([6, 6]);
+    for (const arm of groups.flatMap(({ arms }) => arms)) {
+      expect([arm.n, arm.estimates[LIFETIME].n, Object.keys(arm.settings).length]).toEqual([5, 5, 1]);
+      expect(arm.failing).toBe(Object.values(arm.settings)[0] === 0.35 ? "missed" : undefined);
+    }
+  });
+
+  it("splits Resonance ÷ MQTT into steps whose product it is", () => {
+    const [{ pairs, steps }] = compareStudy(
+      studyOfRun(runShipped("factory-hall", ["duration=5 min", "nodes.count=10"])),
+    ).groups;
+    expect(steps.map(({ to }) => to).slice(0, 3)).toEqual(["mqtt-deadband", "mqtt-deadband-compact", "deadband"]);
+    expect(steps.map(({ causes }) => causes).slice(0, 3)).toEqual([["filtering"], ["payload"], ["transport"]]);
+    expect(steps.reduce((product, { ratio }) => product * ratio.mean, 1)).toBeCloseTo(
+      pairs[0].ratios[LIFETIME].mean,
+      9,
+    );
+  });
+
+  it("shows reference values in their own units", () => {
+    const result = runShipped("studies/published-claims", ["duration=1 min"]);
+    const { groups } = comparisonAnswer(studyOfRun(result)).tables.find(({ id }) => id === "references");
+    const values = groups[0].rows.map(({ cells }) => cells.map(({ value }) => Number(value.toPrecision(4))));
+    expect(values.slice(0, 2)).toEqual([
+      [12000, 1500, 75, 1.1],
+      [120, 180, 7.2, 11.6],
+    ]);
+    expect(groups[1].rows.length).toBe(5);
+  });
+});
+
+describe("the answer", () => {
+  it.each(Object.entries(CASES))("of %s has at most three sentences, and no number that is none", (_, study) => {
+    const answer = comparisonAnswer(study);
+    expect(answer.headline.length).toBeGreaterThan(0);
+    expect(answer.headline.length).toBeLessThanOrEqual(3);
+    for (const render of [answerText, answerMarkdown, answerLatex])
+      expect(render(answer)).not.toMatch(/NaN|undefined|Infinity/);
+  });
+
+  it("keeps a user's text as text in every format", () => {
+    const answer = comparisonAnswer({ ...madeUp(), title: "a_b & 5% \\input{x} <i>|\u001b[2J" });
+    expect(answerLatex(answer)).toContain("a\\_b \\& 5\\% \\textbackslash{}input\\{x\\} \\textless{}i");
+    expect(answerMarkdown(answer)).toContain("a\\_b \\& 5% \\\\input{x} \\<i\\>\\|");
+    expect(answerText(answer)).not.toContain("\u001b");
+  });
+});

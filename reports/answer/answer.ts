@@ -47,6 +47,8 @@ export interface Table {
 
 /** Sentences under a title. */
 export interface Section {
+  /** Stable, for programs. */
+  readonly id: string;
   readonly title: string;
   readonly lines: readonly string[];
   readonly isDetail?: true;

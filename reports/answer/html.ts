@@ -4,11 +4,11 @@ import type { Answer, Cell, Table } from "./answer.ts";
 import { cellText, digitsOf } from "./cells.ts";
 
 /** The top of a page: the main table, the conclusion and the method. */
-export function answerHtml({ tables: [main], headline, method }: Answer): Html {
-  return html`<section class="answer" aria-labelledby="result"><h2 id="result">Result</h2>
+export function answerHtml({ tables: [main], headline, method, warnings }: Answer): Html {
+  return html`<section class="answer" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
 ${main === undefined ? "" : tableHtml(main)}
 <div class="verdict"><p class="headline">${tight(headline.join(" "))}</p>
-<p class="confidence">${tight(method)}</p></div>
+<p class="confidence">${tight(method)}</p>${bullets(warnings.map((one) => `Warning: ${one}`))}</div>
 </section>`;
 }
 
@@ -42,7 +42,7 @@ export function tableHtml({ id, caption, columns, groups, notes }: Table): Html 
     );
     return html`<tbody>${top}${lines}</tbody>`;
   });
-  return html`<div class="estimates" tabindex="0" role="region" aria-label="${caption === "" ? id : caption}"><table data-table="${id}">${caption === "" ? "" : html`<caption>${caption}</caption>`}
+  return html`<div class="scroll estimates" tabindex="0" role="region" aria-label="${caption === "" ? id : caption}"><table data-table="${id}">${caption === "" ? "" : html`<caption>${caption}</caption>`}
 <thead><tr><td></td>${head}</tr></thead>${bodies}</table></div>
 ${notes.length === 0 ? "" : html`<p class="table-notes">${tight(notes.join(" "))}</p>`}`;
 }

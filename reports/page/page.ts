@@ -1,10 +1,11 @@
 /** A run as one page: the answer on the first screen, and below it everything that an engineer checks. */
 import { METRIC_COLUMNS } from "../../src/experiment/metrics/columns.ts";
 import type { RunResult } from "../../src/experiment/result.ts";
+import type { Answer } from "../answer/answer.ts";
+import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
 import type { PageChart } from "../charts/chart.ts";
-import { expectationLines } from "../expectations.ts";
 import { faultsSection } from "../faults/section.ts";
-import { factsOf, notesOf, warningsOf } from "../notes.ts";
+import { factsOf, notesOf } from "../notes.ts";
 import { carryingColumns, decidingColumns, delayColumns, needColumns } from "../protocols/columns.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
 import { compare } from "../rows.ts";
@@ -13,16 +14,17 @@ import { dataLink } from "../study/data-figure.ts";
 import { type RunAnswer, runAnswerOf, verdictOf } from "../verdict/run.ts";
 import { controlsOf } from "./controls.ts";
 import { drawingsOf, figuresOf } from "./figures.ts";
-import { bullets, type Html, html, tight } from "./html.ts";
-import { glossary, listSection, sentencesUnder } from "./lists.ts";
+import { bullets, type Html, html } from "./html.ts";
+import { glossary, sentencesUnder } from "./lists.ts";
 import { type Provenance, repeatOf } from "./repeat.ts";
 import { pageWith } from "./shell.ts";
 import { type PageSimulator, simulatorSection } from "./simulator.ts";
-import { detailsOf, protocolTable, tableOf } from "./tables.ts";
+import { protocolTable, tableOf } from "./tables.ts";
 
 /** What a page is made of. */
 export interface PageInput {
   readonly result: RunResult;
+  readonly answer: Answer;
   /** In the order in which they are read. */
   readonly charts: readonly PageChart[];
   readonly provenance: Provenance;
@@ -34,21 +36,21 @@ export interface PageInput {
 const PICTURE = "trade-off";
 
 /** The whole page, UTF-8. */
-export function renderPage({ result, charts, provenance, simulator }: PageInput): string {
-  const answer = runAnswerOf(result);
-  const protocols = answer.rows.map(({ named }) => named);
+export function renderPage({ result, answer, charts, provenance, simulator }: PageInput): string {
+  const ranked = runAnswerOf(result);
+  const protocols = ranked.rows.map(({ named }) => named);
   const picture = charts.filter(({ chart }) => chart.id === PICTURE);
   const details = charts.filter(({ chart }) => chart.id !== PICTURE);
   return pageWith({
     title: result.scenario,
     facts: factsOf(result),
     about: provenance.description,
-    main: html`${verdictSection(answer, picture)}
-${listSection("happened", "What went wrong", result.happened ?? [])}
-${listSection("expected", "What was expected", expectationLines(result))}
+    main: html`${answerHtml(answer)}
+${figuresOf(picture)}
+${answerDetailsHtml(answer)}
 ${simulatorSection(simulator)}
 ${faultsSection(result.broken)}
-${protocolSection(answer, runData(result, protocols))}
+${protocolSection(ranked, runData(result, protocols))}
 ${chartSection(protocols, details)}
 ${checkSection(result, protocols)}
 ${rules(result)}
@@ -59,15 +61,6 @@ ${repeatOf(result, provenance)}`,
     ),
     simulator,
   });
-}
-
-function verdictSection({ headline, certainty, reasons }: RunAnswer, picture: readonly PageChart[]): Html {
-  return html`<section aria-labelledby="verdict"><div class="verdict"><h2 id="verdict">Verdict</h2>
-<p class="headline">${tight(headline)}</p>
-<p class="confidence">${tight(certainty)} <a href="#repeat">Try more worlds</a></p></div>
-${figuresOf(picture)}
-${reasons.length === 0 ? "" : html`<h2 id="why">Why</h2>${bullets(reasons)}`}
-</section>`;
 }
 
 function protocolSection({ rows, unable, gauge }: RunAnswer, data: CsvTable): Html {
@@ -82,7 +75,7 @@ ${protocolTable({
   columns: [...decidingColumns(gauge), ...carryingColumns(rows), ...delayColumns(rows), ...needColumns(gauge)],
   strong: new Set(unable.size === 0 ? [] : rows.filter((one) => !unable.has(one))),
   withShortName: true,
-})}${detailsOf(rows)}
+})}
 <p class="data">${dataLink("figures.csv", data)}</p>
 ${glossary(rows.map(({ arm }) => arm.kind))}
 </section>`;
@@ -109,7 +102,7 @@ function checkSection(result: RunResult, protocols: readonly NamedProtocol[]): H
 
 function rules(result: RunResult): Html {
   const { assumptions } = result;
-  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">What it rests on</h2>${sentencesUnder("Warnings", warningsOf(result))}${sentencesUnder("What the settings mean", notesOf(result))}
+  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">What it rests on</h2>${sentencesUnder("What the settings mean", notesOf(result))}
 ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(assumptions.length)})</summary>${bullets(assumptions)}</details>`}
 </section>`;
 }

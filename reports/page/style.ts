@@ -40,6 +40,12 @@ header{position:relative}
 :focus-visible{outline:2px solid var(--c0);outline-offset:2px;border-radius:.2rem}
 .verdict,figure,.scroll,.controls{background:var(--background);border:1px solid var(--grid);border-radius:.75rem}
 .verdict{padding:clamp(1.2rem,3vw,2.2rem);margin-top:2rem}
+.estimates .group th{font-weight:600}
+.estimates small{display:block;font-weight:400;color:var(--soft-ink)}
+.estimates .ratio th,.estimates .ratio td{font-weight:600}
+.table-notes{font-size:.9rem;color:var(--soft-ink)}
+.answer .verdict{margin:1rem 0 1.2rem}
+.answer .headline{font-size:1.15rem;margin-top:0;max-width:none}
 .verdict h2{margin:0;font-size:.95rem;color:var(--soft-ink);font-weight:600}
 .headline{font-size:clamp(1.2rem,1.05rem + .8vw,1.55rem);line-height:1.4;font-weight:600;margin:.3rem 0 .8rem;max-width:58ch;text-wrap:pretty}
 .confidence{margin:0}

@@ -1,7 +1,6 @@
 /** All figures as one table: protocols side by side, ratios below the values. */
 import { NOT_AVAILABLE } from "../number.ts";
 import type { TableColumn } from "../protocols/columns.ts";
-import { detailTables } from "../protocols/details.ts";
 import { isAsWritten, type NamedProtocol } from "../protocols/names.ts";
 import type { Summary } from "../protocols/summary.ts";
 import type { Row } from "../row-maker.ts";
@@ -36,12 +35,6 @@ function rowOf(row: Row, places: readonly number[], reference: number): Html {
   });
   const unit = row.unit === "" ? "" : html` <small>${row.unit}</small>`;
   return html`<tr><th scope="row">${row.label}${unit}</th>${cells}</tr>`;
-}
-
-/** The tables that explain the key figures of these protocols. @param where a sentence on the factors that they were run with */
-export function detailsOf(rows: readonly Summary[], where = "", all = rows): Html {
-  const tables = detailTables(rows, all).map((one) => ({ ...one, caption: `${one.caption}.${where}` }));
-  return html`${tables.map((one) => protocolTable({ ...one, strong: new Set() }))}`;
 }
 
 export interface ProtocolTable {

@@ -1,6 +1,7 @@
 /** The page of a study, and the files beside it: the verdict, one picture, where who wins, and all that it rests on, in one file. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { ERROR_MAX } from "../../src/verdict/verdict.ts";
+import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
 import type { PageChart } from "../charts/chart.ts";
 import { faultsSection } from "../faults/section.ts";
 import { count } from "../number.ts";
@@ -9,7 +10,7 @@ import { bullets, type Html, html, line, tight } from "../page/html.ts";
 import { glossary, listSection } from "../page/lists.ts";
 import { pageWith } from "../page/shell.ts";
 import { type PageSimulator, simulatorSection } from "../page/simulator.ts";
-import { detailsOf, protocolTable } from "../page/tables.ts";
+import { protocolTable } from "../page/tables.ts";
 import {
   answerColumns,
   decidingColumns,
@@ -37,7 +38,7 @@ export function renderStudyPage(
   pictures: readonly PageChart[],
   simulator?: PageSimulator | string,
 ): string {
-  const { study, answer } = view;
+  const { study, answer, comparison } = view;
   const figures = pictures.map(
     (picture, i) =>
       html`<section class="picture-part" aria-label="${picture.chart.title}">${dataFigure(picture, view.charts[i]!)}</section>`,
@@ -46,9 +47,10 @@ export function renderStudyPage(
     title: study.title,
     facts: factsOf(study),
     about: study.description ?? "",
-    main: html`${verdictSection(answer, study.failures.length)}
+    main: html`${comparison === undefined ? verdictSection(answer, study.failures.length) : answerHtml(comparison)}
 ${listSection("expected", "What was expected", view.expected)}
 ${figures}
+${comparison === undefined ? "" : answerDetailsHtml(comparison)}
 ${simulatorSection(simulator)}
 ${view.flip === undefined ? "" : flipSection(view.flip)}
 ${faultsSection(view.broken)}
@@ -87,9 +89,6 @@ function savingsSection({ savings }: StudyView): Html {
 </section>`;
 }
 
-/** So many combinations of factors get tables of details. Own choice. */
-const DETAILED_SITES_MAX = 12;
-
 function bestSection(view: StudyView): Html {
   const [site] = view.sites;
   if (site === undefined || site.best.length === 0) return html`<p>No run of this study has a result yet.</p>`;
@@ -107,11 +106,8 @@ function bestSection(view: StudyView): Html {
       : view.gauge.kind === "speed"
         ? "Each way to run the model"
         : "Each protocol at its best setting";
-  const detailed = view.sites.slice(0, DETAILED_SITES_MAX);
-  const all = detailed.flatMap(({ best }) => best);
-  const details = detailed.map(({ best, label }) => detailsOf(best, label === "" ? "" : ` With ${label}.`, all));
   return html`<section aria-labelledby="best"><h2 id="best">${title}</h2>
-${protocolTable({ caption, rows: site.best, strong: new Set(), withShortName: true, columns: columnsOf(view) })}${details}
+${protocolTable({ caption, rows: site.best, strong: new Set(), withShortName: true, columns: columnsOf(view) })}
 </section>`;
 }
 

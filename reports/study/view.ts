@@ -6,6 +6,7 @@ import { isWriter } from "../../src/verdict/contest.ts";
 import { expectationsOf, type StudyExpectation } from "../../src/verdict/expectations.ts";
 import { attributionOf } from "../../src/verdict/savings.ts";
 import type { Verdict } from "../../src/verdict/verdict.ts";
+import type { Answer } from "../answer/answer.ts";
 import { studyExpectationLines } from "../expectations.ts";
 import { count, duration } from "../number.ts";
 import { type Gauge, gaugeOf } from "../protocols/gauge.ts";
@@ -33,6 +34,8 @@ import { placesData, placesOf } from "./where.ts";
 export interface StudyView {
   readonly study: Study;
   readonly answer: StudyAnswer;
+  /** What the page begins with; left out where it presents advice instead. */
+  readonly comparison?: Answer;
   /** How far the verdict holds, each a sentence. */
   readonly confidence: readonly string[];
   readonly gauge: Gauge;

@@ -44,8 +44,9 @@ export async function drawing() {
   const { renderSvg } = await import("../../reports/render/svg.ts");
   const { renderPage } = await import("../../reports/page/page.ts");
   const { runAnswerOf } = await import("../../reports/verdict/run.ts");
+  const { runAnswer } = await import("../features/compare/answer.ts");
   await pageParts();
-  return { chartsOf, renderSvg, renderPage, runAnswerOf };
+  return { chartsOf, renderSvg, renderPage, runAnswer, runAnswerOf };
 }
 
 /** The charts of a run with their pictures, on a light ground. */
@@ -58,13 +59,14 @@ export async function chartsOf({ result, tables }: PageSource): Promise<readonly
 
 /** The page with these charts. @param withLog whether the files that the scenario names travel with it */
 export async function pageOf(run: PageSource, charts: readonly PageChart[], withLog = false): Promise<string> {
-  const { renderPage, runAnswerOf } = await drawing();
+  const { renderPage, runAnswer, runAnswerOf } = await drawing();
   const { result, manifest, resolvedText } = run;
   const { rows } = runAnswerOf(result);
   const scenes = rows.flatMap((one) => missedWorld(one, rows, [manifest.seed]) ?? []);
   const files = manifest.files.map(({ setting, path, sha256, copy }) => ({ setting, path: copy ?? path, sha256 }));
   return renderPage({
     result,
+    answer: runAnswer(result),
     charts,
     simulator: await pageSimulator(scenarioIn(run, withLog), scenes),
     provenance: {

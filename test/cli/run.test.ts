@@ -28,8 +28,7 @@ const digests = (stdout: string) => Object.values(result(stdout).protocols).map(
 describe("run", () => {
   it("prints the answer in short, and on stderr what it leaves aside; it writes nothing", async () => {
     const { code, stdout, stderr } = await called("run", file);
-    const hint =
-      "All figures: --full. A page with charts: --out FOLDER. More worlds, until it is certain: `resonance sweep FILE --until certain`.";
+    const hint = "All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.";
     expect({ code, stderr }).toEqual({
       code: 0,
       stderr: `A single run ignores sweep in the scenario.\n${hint}\n`,

@@ -34,7 +34,7 @@ describe("Markdown", () => {
       protocols: { "x|y": sample.protocols.mqtt!, z: sample.protocols.mqtt! },
     };
     const text = renderMarkdown(odd);
-    expect(new Set(widths(text))).toEqual(new Set([4]));
+    expect(new Set(widths(metricsMarkdown(odd)))).toEqual(new Set([4]));
     expect(text.split("\n")[0]).toBe("# a \\| b \\# c");
     expect(widths("| a | b |\n| a |")).toEqual([2, 1]);
   });

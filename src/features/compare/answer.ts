@@ -79,7 +79,7 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
       ratios: groups.some(({ pairs }) => pairs.length > 0),
       missedAlarms: metrics.includes(MISSED_ALARMS),
     }),
-    sections: section(`Alarms of the log, with ${best?.protocol}`, alarms, true),
+    sections: section("alarms", `Alarms of the log, with ${best?.protocol}`, alarms, true),
     figures: [],
     warnings: [
       ...(study.missing === undefined ? [] : [`The results are incomplete: ${study.missing}.`]),
@@ -94,8 +94,8 @@ export function comparisonAnswer(study: Study, comparison: StudyComparison = com
 }
 
 /** A section; none without lines. */
-export function section(title: string, lines: readonly string[], isDetail = false): readonly Section[] {
-  return lines.length === 0 ? [] : [{ title, lines, ...(isDetail && { isDetail }) }];
+export function section(id: string, title: string, lines: readonly string[], isDetail = false): readonly Section[] {
+  return lines.length === 0 ? [] : [{ id, title, lines, ...(isDetail && { isDetail }) }];
 }
 
 /** Where the channel is congested on average; a run has this warning in its result. */
@@ -115,9 +115,9 @@ export function runAnswer(result: RunResult): Answer {
   return {
     ...answer,
     sections: [
-      ...section("Batteries", [...firstBatteries(result), ...largeParts(result)]),
-      ...section("Faults", result.happened ?? []),
-      ...section("Expectations", expectationLines(result)),
+      ...section("batteries", "Batteries", [...firstBatteries(result), ...largeParts(result)]),
+      ...section("faults", "Faults", result.happened ?? []),
+      ...section("expectations", "Expectations", expectationLines(result)),
       ...answer.sections,
     ],
     warnings: [...answer.warnings, ...warningsOf(result)],

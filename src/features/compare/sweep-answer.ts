@@ -28,10 +28,12 @@ export function sweepAnswer(
     ...answer,
     sections: [
       ...section(
+        "filtering",
         "Where filtering pays",
         silence === undefined ? [] : [silence.words.headline, ...silence.words.sentences],
       ),
       ...section(
+        "sensitivity",
         "Sensitivity",
         flip === undefined
           ? []
@@ -39,10 +41,10 @@ export function sweepAnswer(
               (one) => one !== "",
             ),
       ),
-      ...section("Expectations", expected),
+      ...section("expectations", "Expectations", expected),
       ...answer.sections,
-      ...section("Best protocol and setting, by the sequential test", [...places, ...confidence], true),
-      ...section("Assumptions", study.assumptions, true),
+      ...section("best", "Best protocol and setting, by the sequential test", [...places, ...confidence], true),
+      ...section("assumptions", "Assumptions", study.assumptions, true),
     ],
     warnings: [
       ...answer.warnings,
@@ -59,4 +61,12 @@ export function firstLook(study: Study): string | undefined {
   if (arms.length === 0 || contestOf(arms).contestants.length < contestOf(study.arms).contestants.length)
     return undefined;
   return `First look: ${comparisonAnswer({ ...study, arms }).headline[0]}`;
+}
+
+/** The same for the page, which has sections of its own for sensitivity, expectations and assumptions. */
+export function pageAnswer(answer: Answer): Answer {
+  return {
+    ...answer,
+    sections: answer.sections.filter(({ id }) => !["sensitivity", "expectations", "assumptions"].includes(id)),
+  };
 }

@@ -6,7 +6,7 @@ import type { Saving } from "../../../reports/verdict/savings.ts";
 import { type WordedVerdict, worded } from "../../../reports/verdict/worded.ts";
 import type { FaultsTold } from "../../experiment/common-faults/told.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
-import { sweepAnswer } from "../../features/compare/sweep-answer.ts";
+import { pageAnswer, sweepAnswer } from "../../features/compare/sweep-answer.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import { answerOf } from "../../verdict/answer.ts";
 import type { Answer } from "../../verdict/claim.ts";
@@ -56,7 +56,8 @@ export function toldOf(folder: string, whole: Study): Told {
   const verdict = verdictOfStudy(whole, { isSpent: true });
   const view = viewOf(study, verdict, advice);
   const answer = sweepAnswer(study, verdict, view);
-  return { verdict, answer, view: { ...view, broken: faultsIn(folder, view) ?? view.broken } };
+  const top = advice === undefined && { comparison: pageAnswer(answer) };
+  return { verdict, answer, view: { ...view, ...top, broken: faultsIn(folder, view) ?? view.broken } };
 }
 
 /** All that is known, as plain data. @param study with all of its results */

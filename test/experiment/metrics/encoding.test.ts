@@ -1,11 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { processorOf } from "../../../models/accelerator/processor.ts";
 import { nrf52840 } from "../../../models/board/nrf52840.ts";
-import { detailTables } from "../../../reports/protocols/details.ts";
-import { runAnswerOf } from "../../../reports/verdict/run.ts";
 import { Kernel } from "../../../sim/kernel/kernel.ts";
 import { Processors } from "../../../sim/node/processor.ts";
 import { run } from "../../../src/experiment/run.ts";
+import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { runText, scenarioOf } from "../../support/scenarios.ts";
 
 const FIELD = `title: accelerators
@@ -77,7 +76,9 @@ describe("an accelerator's energy", () => {
   });
 
   it("is in the short output only where it matters", () => {
-    expect([plain, tellme].map((result) => detailTables(runAnswerOf(result).rows).length)).toEqual([0, 1]);
+    expect(
+      [plain, tellme].map((result) => runAnswer(result).tables.filter(({ id }) => id === "latency").length),
+    ).toEqual([0, 1]);
   });
 });
 

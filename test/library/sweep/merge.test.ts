@@ -132,7 +132,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     expect(await bytesIn(joined)).toBe(await bytesIn(whole));
     expect(await storedStudy(joined)).toEqual(await storedStudy(whole));
     const again = await called("merge", joined, ...shards);
-    expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^small\n3 worlds /) });
+    expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^small: .*3 seeds/) });
     expect(await bytesIn(joined)).toBe(await bytesIn(whole));
     expect(readdirSync(joined)).toEqual(expect.arrayContaining(["report.html", "results.sqlite", "scenario.yaml"]));
     const more = await sweep(ask(), joined, await code, { workers: 1 });
@@ -143,7 +143,7 @@ protocols: { deadband: { delta: 10 Hz }, resonance: { threshold: 0.15 } }
     const out = join(folder, "part");
     const { code, stdout, stderr } = await called("merge", out, shards[0]);
     expect(code).toBe(0);
-    expect(stdout.replace(/\s+/g, " ")).toMatch(/Not yet certain.* [Rr]esults of shards 2\/3 and 3\/3 are missing\./);
+    expect(stdout.replace(/\s+/g, " ")).toMatch(/incomplete: .*[Rr]esults of shards 2\/3 and 3\/3 are missing\./);
     expect((await called("merge", out, shards[1])).stdout.replace(/\s+/g, " ")).toMatch(/of shard 3\/3 are missing/);
     expect(stderr).toMatch(/\d+ of 18 results are missing\..*npx resonance sweep .*--seeds 3 --out /);
   });

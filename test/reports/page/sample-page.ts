@@ -1,8 +1,10 @@
 /** A page of a made-up run, with charts, for tests. */
+
 import type { PageChart } from "../../../reports/charts/chart.ts";
 import { chartsOf } from "../../../reports/charts/charts.ts";
 import { type PageInput, renderPage } from "../../../reports/page/page.ts";
 import type { RunResult } from "../../../src/experiment/result.ts";
+import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { madeResult, madeTables } from "../charts/synthetic.ts";
 
 const PROTOCOLS = ["mqtt", "deadband", "resonance"];
@@ -27,5 +29,11 @@ export const provenance: PageInput["provenance"] = {
 
 /** A page of the made-up run, changed as told. */
 export function samplePage(changes: Partial<PageInput> = {}): string {
-  return renderPage({ result: pageResult, charts: pageCharts, provenance, ...changes });
+  return renderPage({
+    result: pageResult,
+    answer: runAnswer(changes.result ?? pageResult),
+    charts: pageCharts,
+    provenance,
+    ...changes,
+  });
 }

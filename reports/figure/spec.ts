@@ -29,7 +29,7 @@ export interface Figure {
 const COLOURS = ["#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00", "#56b4e9"];
 const DASHES = [
   [5, 2.5],
-  [1, 0],
+  [],
   [1.5, 1.5],
   [6, 2, 1.5, 2],
   [9, 3],

@@ -1,6 +1,6 @@
 /** The bundle of the program and the library. */
-import { writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { copyFileSync, writeFileSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
 import { bundle, notices } from "./bundle.ts";
 import { STATE, stateOfSources } from "./bundled.mjs";
 import { codeIdentity } from "./code-identity.ts";
@@ -37,6 +37,9 @@ export async function makeProgram(folder: string): Promise<void> {
   const made = passingFolder(`${folder}-`);
   const constants = { BUNDLED_CODE_IDENTITY: await codeIdentity() };
   const packages = await bundle(PROGRAMS.map(here), made, constants, [here(PAGE_SCRIPTS)]);
+  // The PDF library's text layout reads this table from beside its code.
+  const unicode = packages.find((folder) => basename(folder) === "unicode-properties");
+  if (unicode !== undefined) copyFileSync(join(unicode, "data.trie"), join(made, "data.trie"));
   writeFileSync(join(made, PARTS_FILE), JSON.stringify(await makePageParts()));
   writeFileSync(join(made, "NOTICES.txt"), notices(packages));
   writeFileSync(join(made, STATE), state);

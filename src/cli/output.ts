@@ -9,7 +9,7 @@ import { listFlag, optional, type TypedFor, textFlag } from "./scenario-options.
 import { complain, print, shown } from "./terminal.ts";
 
 const TABLE_FORMATS = ["table", "markdown", "latex"] as const;
-const FIGURE_FORMATS = ["svg", "png", "vega-lite"] as const;
+const FIGURE_FORMATS = ["svg", "png", "pdf", "vega-lite"] as const;
 const FORMATS = [...TABLE_FORMATS, "csv", ...FIGURE_FORMATS] as const;
 type Format = (typeof FORMATS)[number];
 

@@ -13,7 +13,7 @@ import { writeOwn } from "./own-files.ts";
 import { storedStudy } from "./sweep/stored-study.ts";
 
 const FIGURES_FOLDER = "figures";
-const EXTENSIONS = { svg: "svg", png: "png", "vega-lite": "vl.json" } as const;
+const EXTENSIONS = { svg: "svg", png: "png", pdf: "pdf", "vega-lite": "vl.json" } as const;
 /** 360 dpi at the figure's size in print. */
 const PNG_SCALE = 5;
 
@@ -45,6 +45,7 @@ export async function writeFigure(folder: string, plot: Plot, format: keyof type
   const content = async () => {
     if (format === "vega-lite") return `${JSON.stringify(spec, undefined, 2)}\n`;
     const svg = await (await import("../../reports/render/svg.ts")).renderSpec(spec);
+    if (format === "pdf") return await (await import("../../reports/render/pdf.ts")).renderPdf(svg);
     return format === "svg" ? svg : (await import("../../reports/render/png.ts")).renderPng(svg, PNG_SCALE);
   };
   const files = { [path]: await content() };

@@ -33,6 +33,9 @@ describe("--metric", () => {
     expect(rows.map((row) => Number(row.split(",")[3]) > 0)).toEqual([true, true, true, true]);
     expect((await called("report", "./out", ...metric, "--format", "csv")).stdout).toBe(swept.stdout);
 
+    const pdf = (await called("report", "./out", ...metric, "--format", "pdf")).stdout.trim();
+    expect(readFileSync(join(temporary.folder, pdf), "latin1")).toMatch(/^%PDF.*\/FontFile2/s);
+
     const draw = () => called("report", "./out", ...metric, "--format", "svg");
     const file = join(temporary.folder, (await draw()).stdout.trim());
     expect(readFileSync(file, "utf8")).toMatch(/^<svg/);

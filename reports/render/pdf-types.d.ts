@@ -1,0 +1,19 @@
+/** The parts of two libraries without types that `pdf.ts` uses. */
+declare module "pdfkit" {
+  import { Readable } from "node:stream";
+  export default class PdfDocument extends Readable {
+    constructor(options: { size: number[]; margin: number; font: string; info: { CreationDate: Date } });
+    end(): void;
+  }
+}
+
+declare module "svg-to-pdfkit" {
+  import type PdfDocument from "pdfkit";
+  export default function drawSvg(
+    document: PdfDocument,
+    svg: string,
+    x: number,
+    y: number,
+    options: { assumePt: boolean; fontCallback: () => string },
+  ): void;
+}

@@ -27,14 +27,7 @@ export interface Figure {
 
 /** Okabe and Ito's palette for colour-blind readers (2008), without its yellow. */
 const COLOURS = ["#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00", "#56b4e9"];
-const DASHES = [
-  [5, 2.5],
-  [],
-  [1.5, 1.5],
-  [6, 2, 1.5, 2],
-  [9, 3],
-  [6, 2, 1.5, 2, 1.5, 2],
-];
+const DASHES = [[5, 2.5], [], [1.5, 1.5], [6, 2, 1.5, 2], [9, 3], [6, 2, 1.5, 2, 1.5, 2]];
 const SHAPES = ["square", "circle", "triangle-up", "diamond", "triangle-down"];
 
 const FONT_SIZE = 9;
@@ -47,6 +40,8 @@ const KEY = { height: 12, sample: 26, gap: 5 };
 const LOG_SPAN = 50;
 /** Up to so many x values are the ticks of their axis. */
 const TICKS_MAX = 7;
+/** Without a precision, Vega would label a tick at 0.15 with "0.1". */
+const TICK_FORMAT = ",.10~r";
 
 function isLogarithmic(values: readonly number[]): boolean {
   const sorted = values.toSorted((a, b) => a - b);
@@ -72,7 +67,7 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
     type: "quantitative",
     title: isLogY ? `${yTitle}, log scale` : yTitle,
     scale: isLogY ? { type: "log", nice: false, padding: 6 } : { zero: false, nice: false, padding: 6 },
-    axis: { tickCount: isLogY ? 3 : 5, format: ",~r" },
+    axis: { tickCount: isLogY ? 3 : 5, format: TICK_FORMAT },
   });
   const interval = { y: y("low"), y2: { field: "high" }, color };
   const varying = [{ filter: "datum.x !== null" }];
@@ -179,7 +174,7 @@ function numericAxis(title: string, values: readonly number[]) {
     axis: {
       ...ticks,
       grid: false,
-      format: ",~r",
+      format: TICK_FORMAT,
       labelFlush: false,
     },
   };

@@ -73,6 +73,14 @@ describe("a plot", () => {
     (wrong) => expect(() => plotOf(study, { ...request, ...wrong })).toThrow(PlotError),
   );
 
+  it("labels ticks with the swept values, unrounded", async () => {
+    const values = [0.05, 0.15, 0.35];
+    const figure = { x: { title: "x", values }, yTitle: "y", panels: [""], lines: ["a"], note: "" };
+    const marks = values.map((x) => ({ panel: "", line: "a", x, mean: 100 }));
+    const svg = await renderSpec(figureSpec({ ...figure, marks }));
+    for (const value of values) expect(svg).toContain(`>${value}</text>`);
+  });
+
   it.each([
     [THRESHOLD, 2],
     [TOPOLOGY, 0],

@@ -25,7 +25,7 @@ describe("what a scenario expects", () => {
   it("ends a run with 0 where it is met, and with 1 where it is not", async () => {
     const met = await called("run", "./met.yaml");
     expect(met.code).toBe(0);
-    expect(met.stdout).toMatch(/^Met: messages > 0 \(send-all [\d,]+ and deadband \d+\)\.$/m);
+    expect(met.stdout).toMatch(/^ *Met: messages > 0 \(send-all [\d,]+ and deadband \d+\)\.$/m);
     const not = await called("run", "./not.yaml", "--json", "--out", "./out");
     expect(not).toMatchObject({ code: 1, stderr: expect.stringMatching(/Of 3 expectations, 2 are not met\.\n$/) });
     const { expectations } = JSON.parse(not.stdout) as RunResult;

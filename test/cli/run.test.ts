@@ -33,8 +33,8 @@ describe("run", () => {
       code: 0,
       stderr: `A single run ignores sweep in the scenario.\n${hint}\n`,
     });
-    expect(stdout).toMatch(/^Three nodes in a line\nseed three · 3 nodes · 10 min · /);
-    expect(stdout).toMatch(/^Raw UDP with deadband .* deadband$/m);
+    expect(stdout).toMatch(/^Three nodes in a line: 3 nodes, .*10 min, seed three\n/);
+    expect(stdout).toMatch(/^Raw UDP, deadband .*\d/m);
     expect(stdout.split("\n").length).toBeLessThan(25);
     expect(readdirSync(temporary.folder)).toEqual(["three.yaml"]);
   });
@@ -43,7 +43,7 @@ describe("run", () => {
     const { code, stdout } = await called("run", file, "--full");
     expect(code).toBe(0);
     expect(stdout).toMatch(/send-all +deadband +÷ send-all/);
-    expect(stdout).toContain("Digest (the same on every machine)");
+    expect(stdout).toContain("the same on every machine");
   });
 
   it("runs some of the protocols, each as it does beside the others", async () => {

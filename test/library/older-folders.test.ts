@@ -30,7 +30,7 @@ describe("a folder of version 0.1.0", () => {
 
   it("is shown as a table, a verdict, charts and a page", async () => {
     const stored = await openResults(join(base, "traced"));
-    expect(renderTable(stored.result)).toContain("seed press-1 · 4 nodes · 2 h · resonance-sim 0.1.0");
+    expect(renderTable(stored.result)).toContain("4 nodes, 2 h, seed press-1");
     expect(renderMarkdown(stored.result)).toContain("resonance-sim 0.1.0");
     expect(verdictOf(stored.result)).toBeDefined();
     const page = await renderPage(stored);

@@ -8,6 +8,7 @@ import { PALETTES } from "../../../reports/charts/palette.ts";
 import { count } from "../../../reports/number.ts";
 import { tight } from "../../../reports/page/html.ts";
 import { runAnswerOf } from "../../../reports/verdict/run.ts";
+import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { chromiumPath, launch, reachAllCharts } from "./browser.ts";
 import { pageCharts, pageResult, samplePage } from "./sample-page.ts";
 
@@ -108,7 +109,8 @@ describe.skipIf(!found)(found ? "a page in Chromium" : "a page in Chromium (skip
   });
 
   it("shows the numbers of the result", async () => {
-    const { headline, rows } = runAnswerOf(pageResult);
+    const { rows } = runAnswerOf(pageResult);
+    const headline = runAnswer(pageResult).headline.join(" ");
     expect(await page.locator(".headline").textContent()).toBe(tight(headline));
     const row = (label: string) =>
       page

@@ -5,6 +5,7 @@ import { embeddedJson, escaped, html, tight } from "../../../reports/page/html.t
 import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import { STYLE } from "../../../reports/page/style.ts";
 import { verdictOf } from "../../../reports/verdict/run.ts";
+import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { pageCharts, pageResult, provenance, samplePage } from "./sample-page.ts";
 
 const page = samplePage();
@@ -15,7 +16,8 @@ const markupOf = (text: string) => text.replace(/<script[\s\S]*?<\/script>/g, ""
 
 describe("the page", () => {
   it("begins with the verdict, and holds what a run gives", () => {
-    const { headline, reasons } = verdictOf(pageResult);
+    const { reasons } = verdictOf(pageResult);
+    const headline = runAnswer(pageResult).headline.join(" ");
     expect(markupOf(page)).toContain(escaped(tight(headline)));
     for (const reason of reasons)
       expect(markupOf(page)).toContain(escaped(tight(reason.split(": ").slice(1).join(": "))));
@@ -59,7 +61,7 @@ describe("the page", () => {
   it("tells one protocol without a comparison", () => {
     const { mqtt } = pageResult.protocols;
     const alone = samplePage({ result: { ...pageResult, protocols: { mqtt: mqtt! } }, charts: [] });
-    expect(alone).toContain("Only MQTT was run");
+    expect(markupOf(alone)).not.toContain("÷");
     expect(alone).not.toContain("ratios to");
   });
 });
@@ -83,7 +85,6 @@ describe("the page's policy", () => {
     expect(markupOf(page)).not.toMatch(/<(link|img|iframe|object|embed|base|audio|video)\b| (src|srcset|action)=/i);
     expect([...markupOf(page).matchAll(/ href="([^"]*)"/g)].map(([, href]) => href!.split(",")[0])).toEqual([
       "#main",
-      "#repeat",
       "data:text/csv;charset=utf-8",
     ]);
     expect(STYLE).not.toMatch(/@import|url\(|@font-face/);

@@ -1,6 +1,5 @@
 /** An answer as text for a terminal. */
 import {
-  cut,
   padEnd,
   padStart,
   printable,
@@ -20,6 +19,7 @@ export interface TerminalOptions extends TableOptions {
 
 /** Rows of a table in the short form: about one screen. Own choice. */
 const ROWS_MAX = 48;
+const LABEL_WIDTH_MIN = 20;
 const GAP = "  ";
 
 /** The answer, ending with a newline. Its warnings are included. */
@@ -55,10 +55,6 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const groups = isFull ? table.groups : firstGroups(table.groups);
   const rows = groups.flatMap((group) => group.rows);
   const left = table.groups.reduce((sum, group) => sum + group.rows.length, -rows.length);
-  const labelWidth = Math.min(
-    Math.floor(0.6 * width),
-    rows.reduce((most, { label }) => Math.max(most, widthOf(printable(label))), 0),
-  );
   const columns = table.columns.map(({ title, unit, showsIntervals }, i) => {
     const cells = new Map(
       rows.map((row) => [row, printable(cellText(row.cells[i] ?? null, showsIntervals ? "short" : "none"))]),
@@ -67,6 +63,10 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
     const head = headLines(printable(title), printable(unit), cellWidth);
     return { head, cells, width: Math.max(cellWidth, ...head.map(widthOf)) };
   });
+  const longest = rows.reduce((most, { label }) => Math.max(most, widthOf(printable(label))), 0);
+  const room = columns.reduce((rest, column) => rest - GAP.length - column.width, width);
+  // A few long labels get lines of their own, rather than breaking the table in two.
+  const labelWidth = Math.min(longest, room >= LABEL_WIDTH_MIN ? room : Math.floor(0.4 * width));
   const blocks: (typeof columns)[] = [[]];
   let used = labelWidth;
   for (const column of columns) {
@@ -80,8 +80,7 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   const body = blocks.flatMap((block, i) => {
     const line = (label: string, text: (column: (typeof columns)[number]) => string) =>
       (
-        padEnd(cut(printable(label), labelWidth), labelWidth) +
-        block.map((one) => GAP + padStart(text(one), one.width)).join("")
+        padEnd(printable(label), labelWidth) + block.map((one) => GAP + padStart(text(one), one.width)).join("")
       ).trimEnd();
     return [
       ...(i === 0 ? [] : [""]),
@@ -91,7 +90,11 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
         .map(style.dim),
       ...groups.flatMap(({ heading, rows }) => [
         ...(heading === "" ? [] : proseLines(heading, "", width).map(style.bold)),
-        ...rows.map((row) => line(row.label, ({ cells }) => cells.get(row)!)),
+        ...rows.flatMap((row) => {
+          const isLong = widthOf(printable(row.label)) > labelWidth;
+          const numbers = line(isLong ? "" : row.label, ({ cells }) => cells.get(row)!);
+          return isLong ? [...proseLines(row.label, "", width), numbers] : [numbers];
+        }),
       ]),
     ];
   });

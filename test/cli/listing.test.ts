@@ -157,7 +157,14 @@ describe("a word", () => {
     const names = async (word: "scenario" | "nodes" | "audience") =>
       listed(await loadCatalogue(word))[0]!.settings.map(({ path }) => path);
     const settings = ["title", "description", "seed", "duration", "warmup", "epoch", "digestWindow", "tieShuffle"];
-    expect(await names("scenario")).toEqual([...settings, "security", "routing", "faults", "expect"]);
+    expect((await names("scenario")).filter((path) => !path.startsWith("references."))).toEqual([
+      ...settings,
+      "security",
+      "routing",
+      "faults",
+      "expect",
+      "references",
+    ]);
     expect(await names("nodes")).toEqual(expect.arrayContaining(["count", "board", "clockDrift", "placement"]));
     expect(await names("audience")).toEqual(expect.arrayContaining(["who", "tolerance", "alarm.outside", "grace"]));
     expect(listingText(await loadCatalogue("units"), 200)).toMatch(

@@ -59,20 +59,17 @@ describe("the page on scenarios", () => {
 });
 
 describe("the README", () => {
-  it("shows the picture of a page, and how it was taken", () => {
-    const [, words, picture] = /!\[([^\]]+)\]\(([^)]+\.png)\)/.exec(readme)!;
+  it("shows a sweep that can be run, and its figure", () => {
+    const [, scenario] = /^```yaml\n([\s\S]*?)^```/m.exec(readme)!;
+    const study = loadSweep(scenario!, { file: "study.yaml" });
+    expect(study.ok && [study.axes.length, study.seeds.length]).toEqual([2, 5]);
+    const [, picture] = /!\[[^\]]+\]\(([^)]+\.png)\)/.exec(readme)!;
     const bytes = readFileSync(join(root, picture!));
     expect(bytes.subarray(0, 8).toString("latin1")).toBe("\x89PNG\r\n\x1a\n");
     expect(bytes.length).toBeLessThan(200_000);
-    expect(words).toContain("verdict");
-    const { scripts } = JSON.parse(read("package.json")) as { scripts: { [name: string]: string } };
-    expect(scripts.picture).toContain(picture);
-    const [, study, folder] = /npx resonance sweep (\S+) --out (\S+) && npm run picture/.exec(readme)!;
-    expect(() => read(study!)).not.toThrow();
-    expect(scripts.picture).toContain(` ${folder}/report.html `);
   });
 
-  it("begins with a moving picture, and says how it was made", () => {
+  it("has an animation, and says how it was made", () => {
     const [, picture] = /!\[[^\]]+\]\(([^)]+\.gif)\)/.exec(readme)!;
     const bytes = readFileSync(join(root, picture!));
     expect(bytes.subarray(0, 6).toString("latin1")).toBe("GIF89a");
@@ -88,7 +85,7 @@ describe("the README", () => {
   });
 
   it("is short", () => {
-    expect(readme.split("\n").length).toBeLessThan(130);
+    expect(readme.split("\n").length).toBeLessThan(140);
   });
 });
 

@@ -93,7 +93,6 @@ describe("files", () => {
     "test/answers/check.ts",
     "test/determinism/run.ts",
     "test/determinism/digests-of.ts",
-    "test/reports/page/picture.ts",
     "test/live/film/moving-picture.ts",
   ];
 

@@ -33,7 +33,11 @@ function node(folder: string, ...args: readonly string[]) {
 const scenario = join(root, "scenarios/line-of-ten.yaml");
 const { result } = library.run(library.loadScenario(scenario, { set: ["duration=30 s"] }));
 const { samples } = result.protocols.resonance!.metrics;
-const answer = { status: 0, stdout: `resonance,deadband,send-all ${samples} ${result.scenario}\n`, stderr: "" };
+const answer = {
+  status: 0,
+  stdout: `resonance,deadband,send-all ${samples} ${library.renderTable(result).split("\n")[0]}\n`,
+  stderr: "",
+};
 /** What `import "resonance-sim"` comes to; it has no types of its own. */
 const ENTRY = "../../src/index.mjs";
 

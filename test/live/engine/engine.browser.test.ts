@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { viewOf } from "../../../reports/study/view.ts";
+import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
 import { called } from "../../cli/call.ts";
 import { chromiumPath } from "../../reports/page/browser.ts";
 import { fileOfShipped, runShipped } from "../../support/scenarios.ts";
@@ -55,8 +57,9 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
     expect(await engine.answers(judge, { workers: 3 })).toEqual(alone);
     const { headline, worlds } = alone.at(-2) as Extract<(typeof alone)[number], { kind: "judged" }>;
     const words = ["sweep", fileOfShipped("line-of-ten"), ...set.flatMap((one) => ["--set", one])];
-    const { stdout } = await called(...words, "--seeds", String(worlds), "--out", folder);
-    expect(stdout.replace(/\s+/g, " ")).toContain(headline);
+    const { stdout } = await called(...words, "--seeds", String(worlds), "--out", folder, "--json");
+    const { study } = JSON.parse(stdout);
+    expect(viewOf(study, verdictOfStudy(study)).answer.headline).toBe(headline);
   });
 
   it("stop when they are told to, and go on with the next request", async () => {

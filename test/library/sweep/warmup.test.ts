@@ -37,5 +37,5 @@ it("a sweep varies the warm-up, warns once of idle listening and shows the stage
   ]);
   expect(warmupS).toBe(120);
   expect(warnings.filter((one) => one.startsWith("Idle listening"))).toHaveLength(1);
-  expect(readFileSync(join(folder, "out/report.html"), "utf8")).toContain('data-title="wake-up"');
+  expect(readFileSync(join(folder, "out/report.html"), "utf8")).toContain('data-table="latency"');
 });

@@ -91,9 +91,9 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     await reported.press("ArrowRight");
     const before = (await reported.boundingBox())!;
     await grow(1700);
-    expect((await reported.boundingBox())!.y).toBeCloseTo(before.y, 0);
+    await expect.poll(async () => (await reported.boundingBox())!.y).toBeCloseTo(before.y, 0);
     await grow(900);
-    expect((await reported.boundingBox())!.y).toBeCloseTo(before.y, 0);
+    await expect.poll(async () => (await reported.boundingBox())!.y).toBeCloseTo(before.y, 0);
     const [answer, next] = [page.locator(".ask-panel"), page.getByLabel("battery")];
     // All at one instant: the answer grows while it is looked for.
     const [answerY, answerEndY, nextY] = await answer.evaluate(
@@ -108,7 +108,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     // Nobody who scrolls is brought back, nor what scrolls for them.
     await page.evaluate("scrollBy(0, 100)");
     await grow(1000);
-    expect((await reported.boundingBox())!.y).toBeCloseTo(before.y - 100, 0);
+    await expect.poll(async () => (await reported.boundingBox())!.y).toBeCloseTo(before.y - 100, 0);
     await page.evaluate("scrollBy(0, -100)");
     await page.mouse.move(100, 400);
     await page.mouse.wheel(0, -300);

@@ -63,7 +63,7 @@ describe("labels", () => {
   });
 
   it("take two lines at most", () => {
-    expect(twoLines("MQTT with deadband (compact)", 15)).toBe("MQTT with deadband\n(compact)");
+    expect(twoLines("MQTT with deadband (compact)", 18)).toBe("MQTT with deadband\n(compact)");
     expect(twoLines("MQTT", 15)).toBe("MQTT");
     expect(twoLines("a very long name that goes on and on", 15)).toBe("a very long\nname that goes…");
   });

@@ -149,9 +149,7 @@ const runOnly = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: 
   yield* show(outcome);
   yield* tellLooks(outcome);
   if (form === "short")
-    yield* complain(
-      "All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.",
-    );
+    yield* complain("All metrics: --full. A page: --out FOLDER. Intervals: `resonance sweep FILE --seeds 10`.");
   if (form === "full") yield* complain("Nothing was written: --out FOLDER adds a page with charts, and tables.");
   yield* foundRight(job, outcome, repeated);
 });

@@ -95,7 +95,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   constructor(host: Host, resonance: ResonanceNetwork, network: AlignmentNetwork, state?: NeighbourAlignedState) {
     super();
     const { plan } = network.settings;
-    // After a fork to another plan, the anchors are collected anew.
+    // After a fork to another plan, the anchors are collected again.
     const kept = state?.anchors.bytes.length === plan.count * plan.dimensions ? state : undefined;
     const isKept = kept?.anchors.held.length === plan.chunks;
     this.#host = host;

@@ -2,7 +2,7 @@
 import type { CheckedExpectation, FoundValue, RunResult } from "../src/experiment/result.ts";
 import { type ExpectedOfArm, type StudyExpectation, worldsLeft } from "../src/verdict/expectations.ts";
 import { count, wholePercent } from "./number.ts";
-import { listWords, worldsWords } from "./protocols/words.ts";
+import { listWords, seedsWords } from "./protocols/words.ts";
 import type { SettingWords } from "./study/settings.ts";
 
 /** Digits of a value, unless it needs more; a number of JavaScript has at most so many. */
@@ -57,19 +57,19 @@ export function studyExpectationLines(
     const alike = [...Map.groupBy(deciding, ({ holds, worlds }) => `${holds} of ${worlds}`).values()];
     const told = alike.slice(0, GROUPS_MAX).map((arms) => heldWords(arms, one, words));
     const left = alike.length > told.length ? ["and others"] : [];
-    return `${OUTCOMES[outcome]} in ${wholePercent(wanted)} of worlds: ${text} (${[...told, ...left].join("; ")}).${neededWords(one)}`;
+    return `${OUTCOMES[outcome]} in ${wholePercent(wanted)} of seeds: ${text} (${[...told, ...left].join("; ")}).${neededWords(one)}`;
   });
 }
 
-/** How many worlds it takes in all if it holds in each, a sentence with a space before it; "" where it is certain, or did not hold in one. */
+/** How many seeds it takes in all if it holds in each, a sentence with a space before it; "" where it is certain, or did not hold in one. */
 function neededWords(one: StudyExpectation): string {
   const more = worldsLeft(one);
   if (more === undefined || one.protocols.some(({ holds, worlds }) => holds < worlds)) return "";
   const all = more + Math.max(...one.protocols.map(({ worlds }) => worlds));
-  return ` If it holds in all others, too, ${worldsWords(all)} make it certain: --seeds ${all}.`;
+  return ` If it holds in all others, too, ${seedsWords(all)} make it certain: --seeds ${all}.`;
 }
 
-/** What protocols say that hold it in as many worlds: "32 of 32 with mqtt and coap, so 90 to 100 % of all, typically 1.4 to 1.7 J". */
+/** What protocols say that hold it in as many seeds: "32 of 32 with mqtt and coap, so 90 to 100 % of all, typically 1.4 to 1.7 J". */
 function heldWords(
   arms: readonly ExpectedOfArm[],
   { limit, unit }: StudyExpectation,

@@ -7,7 +7,6 @@
 
 export type { StudyAdvice } from "../reports/study/advice.ts";
 export type { TableOptions } from "../reports/text.ts";
-export { type Verdict, verdictOf } from "../reports/verdict/run.ts";
 export { type Explained, QuestionError } from "./experiment/explain/explain.ts";
 export type { Finding, Survey } from "./experiment/explain/survey.ts";
 export type {
@@ -36,6 +35,7 @@ export {
 } from "./experiment/tables/description.ts";
 export { VERSION } from "./experiment/version.ts";
 export { renderMarkdown, renderTable } from "./features/compare/run-text.ts";
+export { type Verdict, verdictOf } from "./features/compare/run-verdict.ts";
 export type { AdviseOptions, AdviseProgress, RadioComparison } from "./library/advise/log-advice.ts";
 export { type AdviceOn, advise } from "./library/advise.ts";
 export { type ExplainOptions, explain } from "./library/explain.ts";

@@ -108,8 +108,8 @@ const TOO_SHORT =
   'No fault was simulated: that takes a run of more than two hours, so that nodes have time to recover. --set "duration=1 d" makes it longer.';
 
 const ABOUT_HARMS = [
-  "Each fault struck at times that were drawn, and the same worlds were simulated without it: the difference is the fault’s.",
-  "A node that reports only changes may have had nothing to say for up to its longest silence: until it is heard again, nobody knows whether it is well.",
+  "Each fault was injected at random times, and compared with the same seeds without it.",
+  "A node that reports by exception may send nothing until its next heartbeat; until then its state is not known.",
 ];
 
 /** Which protocols have no row for a fault that others have one for. */

@@ -11,7 +11,7 @@ import type { NamedProtocol } from "../protocols/names.ts";
 import { compare } from "../rows.ts";
 import type { Cell, CsvTable } from "../study/csv.ts";
 import { dataLink } from "../study/data-figure.ts";
-import { type RunAnswer, runAnswerOf, verdictOf } from "../verdict/run.ts";
+import { type RunAnswer, runAnswerOf } from "../verdict/run.ts";
 import { controlsOf } from "./controls.ts";
 import { drawingsOf, figuresOf } from "./figures.ts";
 import { bullets, type Html, html } from "./html.ts";
@@ -89,13 +89,11 @@ ${figuresOf(charts)}
 </section>`;
 }
 
-/** What an engineer checks: the comparison in exact words, and every figure. */
+/** What an engineer checks: every figure. */
 function checkSection(result: RunResult, protocols: readonly NamedProtocol[]): Html {
-  const { reasons, caveats } = verdictOf(result);
   const comparison = compare(result);
   const rows = comparison.sections.reduce((sum, section) => sum + section.rows.length, 0);
   return html`<section class="rest" aria-labelledby="all"><h2 id="all">To check</h2>
-<details><summary>Why, and what to mind</summary><div class="exact">${sentencesUnder("Why", reasons)}${sentencesUnder("Mind", caveats)}</div></details>
 <details><summary>All figures (${String(rows)} rows)</summary>${tableOf(comparison, protocols)}</details>
 </section>`;
 }

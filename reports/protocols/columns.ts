@@ -82,7 +82,7 @@ export function answerColumns(gauge: Gauge, rows: readonly Summary[]): readonly 
 export function delayColumns(rows: readonly Summary[]): readonly TableColumn[] {
   const delayS = ({ arm }: Summary) => arm.worlds.find((world) => world !== undefined)?.detectionDelayS?.p50;
   if (rows.every((one) => delayS(one) === undefined || isWriter(one.arm))) return [];
-  return [{ title: "known after", cell: (one) => delayWords(delayS(one)) }];
+  return [{ title: "detection delay", cell: (one) => delayWords(delayS(one)) }];
 }
 
 /** What is run on LoRa only, where all nodes share a slow channel. */
@@ -94,8 +94,8 @@ export function carryingColumns(rows: readonly Summary[]): readonly TableColumn[
   const isSent = ({ arm }: Summary) => arm.worlds.some((world) => (world?.expectedDeliveries ?? 0) > 0);
   return [
     // As the answer says it: of all worlds together.
-    { title: "delivered", cell: (one) => (isSent(one) ? shareWords(one.delivered) : NOT_KNOWN) },
-    columnOf("channel use", ({ channelLoad }) => channelLoad?.mean, shareWords, NOT_KNOWN),
+    { title: "PDR", cell: (one) => (isSent(one) ? shareWords(one.delivered) : NOT_KNOWN) },
+    columnOf("channel load", ({ channelLoad }) => channelLoad?.mean, shareWords, NOT_KNOWN),
   ];
 }
 

@@ -27,14 +27,14 @@ export function missedWords(missed: Missed | undefined): string {
   return missedWith(missed, isPlain ? undefined : shareWords(missed.share));
 }
 
-/** The same with its interval, where several worlds give one: "2 of 430 (0.1 to 1.7 %)". */
+/** The same with its interval, where several seeds give one: "2 of 430 (0.1 to 1.7 %)". */
 export function missedWithin(missed: Missed | undefined): string {
   if (missed?.interval === undefined) return missedWords(missed);
   const range = shareRange(missed.interval);
   return missed.missed === 0 ? `none of ${count(missed.alarms)} (${range})` : missedWith(missed, range);
 }
 
-/** "86 % (84 to 88 %)": how many questions are answered rightly, with its interval where several worlds give one. */
+/** "86 % (84 to 88 %)": how many questions are answered rightly, with its interval where several seeds give one. */
 export function answeredWords(missed: Missed | undefined): string {
   if (missed === undefined) return "not known";
   const { interval, share } = missed;
@@ -45,7 +45,7 @@ export function answeredWords(missed: Missed | undefined): string {
 /** So few alarms are counted in sentences, not told as a share. Own choice. */
 export const FEW_ALARMS = 20;
 
-/** How many alarms went unnoticed. Several nodes and worlds may meet the same alarm, and miss it only at times. */
+/** How many alarms went unnoticed. Several nodes and seeds may meet the same alarm, and miss it only at times. */
 export function goneIn({ alarms, everMissed, share }: Missed) {
   const usual = share * alarms;
   const isFew = alarms < FEW_ALARMS;
@@ -60,9 +60,9 @@ function missedWith(missed: Missed, share: string | undefined): string {
   return `${count(gone)} of ${all}${isAtTimes ? " at times" : ""}${share === undefined ? "" : ` (${share})`}`;
 }
 
-/** "1 world", "20 worlds". */
-export function worldsWords(worlds: number): string {
-  return counted(worlds, "world");
+/** "1 seed", "20 seeds". */
+export function seedsWords(seeds: number): string {
+  return counted(seeds, "seed");
 }
 
 /** "a", "a and b", "a, b and c"; or with another word in place of "and". */

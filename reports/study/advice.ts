@@ -9,7 +9,7 @@ import type { Site } from "./sites.ts";
 
 export interface StudyAdvice {
   readonly headline: string;
-  /** What people asked, in the order in which it is told. */
+  /** The questions with their answers, in the order shown. */
   readonly asked?: readonly Answered[];
   /** How sure it is, and what else is known, each a sentence. */
   readonly sentences: readonly string[];
@@ -21,9 +21,12 @@ export interface StudyAdvice {
   readonly answer?: Answer;
   /** What became of the log's alarms with the protocol that is named first. */
   readonly alarms?: readonly LoggedAlarm[];
-  /** What happens if something breaks; left out where that is not known. */
+  /** The effect of common faults; left out where none was simulated. */
   readonly broken?: FaultsTold;
 }
+
+/** What a page without a comparison table begins with. */
+export type StudyAnswer = Pick<StudyAdvice, "headline" | "sentences" | "asked">;
 
 /** A question, and its answer in a sentence or two. */
 export interface Answered {
@@ -37,7 +40,7 @@ export interface AdvisedArm {
   readonly id: string;
   /** What was chosen, in words. */
   readonly settings: string;
-  /** In so many worlds it was judged. */
+  /** The number of seeds that it was simulated with. */
   readonly worlds: number;
 }
 
@@ -49,16 +52,16 @@ export function advisedPart(study: Study, { arms, asked }: StudyAdvice): Study |
   });
   if (found.length < arms.length) return undefined;
   const last = Math.max(...found.map((arm) => arm.worlds.findLastIndex((world) => world !== undefined)));
-  // Answers tell themselves what could not be simulated of the rest.
-  const isTold = asked !== undefined && !found.some(({ hasFailed }) => hasFailed);
-  return { ...study, arms: found, seeds: study.seeds.slice(0, last + 1), ...(isTold && { failures: [] }) };
+  // The answers themselves report failures of the other arms.
+  const isReported = asked !== undefined && !found.some(({ hasFailed }) => hasFailed);
+  return { ...study, arms: found, seeds: study.seeds.slice(0, last + 1), ...(isReported && { failures: [] }) };
 }
 
 /** The only site of such a part, with its protocols in the order of the recommendation. */
 export function advisedSite(site: Site, { arms }: StudyAdvice): Site {
   const placeOf = ({ arm }: Summary) => arms.findIndex(({ id }) => id === arm.id);
-  const said = site.arms
+  const sorted = site.arms
     .map((one) => ({ ...one, settings: arms[placeOf(one)]?.settings ?? one.settings }))
     .toSorted((a, b) => placeOf(a) - placeOf(b));
-  return { ...site, arms: said, best: said };
+  return { ...site, arms: sorted, best: sorted };
 }

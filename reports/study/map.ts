@@ -5,7 +5,7 @@ import { KIND_COLOUR, legendOf, listParam, specOf, tips } from "../charts/parts.
 import { sentences } from "../charts/prose.ts";
 import { INK, SOFT_INK } from "../charts/theme.ts";
 import { kindColour, kindName } from "../protocols/names.ts";
-import { comparedTo } from "../verdict/compared.ts";
+import { factorWords } from "../verdict/compared.ts";
 import { pictureTitle } from "./drawn.ts";
 import type { NamedAxis } from "./settings.ts";
 import type { Place, Places } from "./where.ts";
@@ -122,12 +122,12 @@ function axisParams(axes: readonly NamedAxis[]): readonly object[] {
 
 function cellOf({ finding, leader, quotient }: Place) {
   const { kind, outcome, comparison } = finding;
-  const lead = quotient === undefined ? "" : comparedTo(quotient, 1, kind);
-  const short = lead.split(" ").slice(0, 2).join(" ");
+  const lead = quotient === undefined ? "" : factorWords(Math.log(quotient), kind);
+  const short = lead.split(" ")[0];
   return {
     colour: leader === undefined ? null : String(kindColour(leader.kind)),
     leader: leader?.name ?? "",
-    lead: lead.replace(/ (than|as|of)$/, ""),
+    lead,
     look: outcome === "equal" ? "equal" : isSettled(finding) ? "certain" : "open",
     text: outcome === "equal" || outcome === "alone" ? outcome : short,
     worlds: comparison?.worlds ?? 0,

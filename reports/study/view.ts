@@ -10,12 +10,10 @@ import type { Answer } from "../answer/answer.ts";
 import { studyExpectationLines } from "../expectations.ts";
 import { count, duration } from "../number.ts";
 import { type Gauge, gaugeOf } from "../protocols/gauge.ts";
-import { examplesOf } from "../protocols/sentences.ts";
-import { worldsWords } from "../protocols/words.ts";
+import { seedsWords } from "../protocols/words.ts";
 import { type Saving, savingsOf } from "../verdict/savings.ts";
 import { worded } from "../verdict/worded.ts";
-import { advisedSite, type StudyAdvice } from "./advice.ts";
-import { type StudyAnswer, studyAnswer } from "./answer.ts";
+import { advisedSite, type StudyAdvice, type StudyAnswer } from "./advice.ts";
 import { armsData } from "./arms-data.ts";
 import { costChart } from "./cost-bars.ts";
 import type { StudyChart } from "./data-figure.ts";
@@ -65,8 +63,7 @@ export function viewOf(whole: Study, verdict: Verdict, advice?: StudyAdvice): St
   const said = worded(study, verdict);
   const savings = advice === undefined ? attributionOf(study) : [];
   const silence = advice === undefined ? silenceViewOf(study, words) : undefined;
-  const source = { study, verdict: said, sites, gauge, words, savings, silence: silence?.words };
-  const answer = advice === undefined ? withExamples(studyAnswer(source), study) : advice;
+  const answer = advice ?? { headline: said.headline, sentences: [] };
   const { drawn, leftOut } = drawnOf(sites, gauge);
   const costs = {
     chart: tradeOffChart(drawn, gauge) ?? costChart(drawn, gauge),
@@ -88,7 +85,7 @@ export function viewOf(whole: Study, verdict: Verdict, advice?: StudyAdvice): St
   const flip = advice === undefined ? flipViewOf(study, verdict) : undefined;
   return {
     study,
-    answer: { places: [], ...answer },
+    answer,
     confidence: silence === undefined ? confidence : [SILENCE_CONFIDENCE],
     gauge,
     sites,
@@ -102,17 +99,13 @@ export function viewOf(whole: Study, verdict: Verdict, advice?: StudyAdvice): St
   };
 }
 
-function withExamples(answer: StudyAnswer, study: Study): StudyAnswer {
-  return { ...answer, headline: answer.headline + examplesOf(study) };
-}
-
 /** Worlds, size, length and version of a study; what was varied is left out, and so is the only world of language models. */
 export function factsOf({ seeds, nodes, durationS, warmupS, version, axes, arms }: Study): readonly string[] {
   const isVaried = (what: RegExp) =>
     axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));
   const isSingle = seeds.length === 1;
   return [
-    ...(isSingle && arms.every(isWriter) ? [] : [worldsWords(seeds.length)]),
+    ...(isSingle && arms.every(isWriter) ? [] : [seedsWords(seeds.length)]),
     ...(isVaried(/^(nodes|topology)\b/) ? [] : [`${count(nodes)} ${nodes === 1 ? "node" : "nodes"}`]),
     ...(isVaried(/^duration$/) ? [] : [`${duration(durationS)}${isSingle ? "" : " each"}`]),
     ...(warmupS === undefined || isVaried(/^warmup$/) ? [] : [`warm-up ${duration(warmupS)}`]),

@@ -40,7 +40,7 @@ function whichWords({ source, startMs, lastsS }: LoggedAlarm, clock: Study["cloc
 function fateWords({ times, missed, delayS, staleS }: LoggedAlarm): string {
   if (missed === times) return "missed";
   const noticed = `noticed within ${longWords(delayS ?? 0)}`;
-  const late = staleS !== undefined && staleS >= STALE_S ? `, believed in for ${longWords(staleS)} after its end` : "";
+  const late = staleS !== undefined && staleS >= STALE_S ? `, cleared ${longWords(staleS)} after its end` : "";
   return `${missed === 0 ? noticed : `missed ${count(missed)} of ${count(times)} times, else ${noticed}`}${late}`;
 }
 

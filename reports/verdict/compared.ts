@@ -1,49 +1,64 @@
-/** Two needs held against each other, in words that do not feign precision. */
+/** The one way in which sentences state a ratio between two protocols. */
+import { type Comparison, quotientsOf } from "../../src/experiment/statistics/comparison.ts";
 import { type Kind, MARGIN } from "../../src/verdict/need.ts";
-import { fewDigits } from "../number.ts";
+import type { Measured } from "../answer/answer.ts";
+import { digitsOf, significant } from "../answer/cells.ts";
 
-const WORDS = {
-  energy: { less: "less energy", more: "more energy", same: "about as much energy as", noun: "energy" },
-  power: { less: "less power", more: "more power", same: "about as much power as", noun: "power" },
-  bytes: { less: "fewer bytes on air", more: "more bytes on air", same: "about as many bytes as", noun: "bytes" },
-  tokenTime: {
-    less: "less time for a token",
-    more: "more time for a token",
-    same: "about as much time for a token as",
-    noun: "time for a token",
-  },
-  firstBattery: changesOf("at the busiest node"),
-  batteries: changesOf("in all"),
-} as const satisfies { readonly [kind in Kind]: object };
-
-function changesOf(where: string) {
-  const changes = `battery changes ${where}`;
-  return { less: `fewer ${changes}`, more: `more ${changes}`, same: `about as many ${changes} as`, noun: changes };
+/** The words of a compared quantity: "A has 2 times the network lifetime of B", "A has the longest lifetime". */
+export interface QuantityWords {
+  readonly verb: "has" | "uses" | "sends";
+  readonly noun: string;
+  readonly best: string;
+  /** The sequential test compares costs, so it holds the reciprocal of such a quantity. */
+  readonly isMoreBetter?: true;
 }
 
-/** From here on a quotient reads as a multiple, not as a percentage. */
-const MULTIPLE = 2;
-/** Below this share of a difference two values are called alike. */
-const ALIKE = 0.005;
+export const QUANTITIES: { readonly [kind in Kind]: QuantityWords } = {
+  firstBattery: { verb: "has", noun: "network lifetime", best: "longest lifetime", isMoreBetter: true },
+  batteries: { verb: "has", noun: "median node lifetime", best: "longest median lifetime", isMoreBetter: true },
+  energy: { verb: "uses", noun: "energy", best: "lowest energy" },
+  power: { verb: "uses", noun: "power", best: "lowest power" },
+  bytes: { verb: "sends", noun: "bytes", best: "fewest bytes on air" },
+  tokenTime: { verb: "has", noun: "token rate", best: "highest token rate", isMoreBetter: true },
+};
 
-/** What `a` is to `b`, to be put between their names: "22 % less energy than". */
-export function comparedTo(a: number, b: number, kind: Kind): string {
-  const words = WORDS[kind];
-  const quotient = a / b;
-  if (a === b || Math.abs(quotient - 1) < ALIKE) return words.same;
-  if (a === 0 || b === 0) return `far ${a === 0 ? words.less : words.more} than`;
-  if (quotient >= MULTIPLE) return `${fewDigits(quotient)} times the ${words.noun} of`;
-  if (quotient <= 1 / (5 * MULTIPLE)) return `1/${fewDigits(1 / quotient)} of the ${words.noun} of`;
-  return `${percentOf(Math.abs(quotient - 1))} ${quotient < 1 ? words.less : words.more} than`;
+/** "Resonance has 1.25 times the network lifetime of MQTT (95 % CI 1.21 to 1.29)". */
+export function ratioWords(subject: string, baseline: string, ratio: Measured, { verb, noun }: QuantityWords): string {
+  if (!Number.isFinite(ratio.value)) return `${subject} and ${baseline} have no finite ratio in ${noun}`;
+  const { value, low, high } = digitsOf(ratio);
+  const includesOne = ratio.low! <= 1 && ratio.high! >= 1 ? ", which includes 1" : "";
+  const interval = low === undefined ? "" : ` (95 % CI ${low} to ${high}${includesOne})`;
+  return `${subject} ${verb} ${value} times the ${noun} of ${baseline}${interval}`;
 }
 
-/** A share in words that do not feign precision: "2.8 %", "22 %". */
+/** A comparison of the sequential test, whose interval may still be unbounded. */
+export type CostComparison = Pick<Comparison, "mean"> & Partial<Pick<Comparison, "interval">>;
+
+/** The ratio of the quantity that readers know, from the logarithm of the ratio of costs. */
+export function quantityRatio({ mean, interval }: CostComparison, kind: Kind): Measured {
+  const sign = QUANTITIES[kind].isMoreBetter ? -1 : 1;
+  const value = Math.exp(sign * mean);
+  if (interval === undefined || !Number.isFinite(interval.high - interval.low)) return { value };
+  return { value, ...quotientsOf(sign === 1 ? interval : { low: -interval.high, high: -interval.low }) };
+}
+
+/** {@link ratioWords} for a comparison of the sequential test. */
+export function comparisonWords(subject: string, baseline: string, comparison: CostComparison, kind: Kind): string {
+  return ratioWords(subject, baseline, quantityRatio(comparison, kind), QUANTITIES[kind]);
+}
+
+/** "1.25× network lifetime", for labels. @param mean the logarithm of the ratio of costs */
+export function factorWords(mean: number, kind: Kind): string {
+  return `${significant(quantityRatio({ mean }, kind).value)}× ${QUANTITIES[kind].noun}`;
+}
+
+/** A share with two digits: "2.8 %", "22 %". */
 export function percentOf(share: number): string {
   const percent = share * 100;
   if (percent === 0) return "0 %";
   if (percent >= 99.5 && percent < 100) return `${percent.toFixed(1)} %`;
   const inTwo = Number(percent.toPrecision(2));
-  // The verdict turns there, so that it must be seen on which side a share lies.
+  // The result changes at the margin, so it must be clear on which side a share lies.
   if (inTwo === 100 * MARGIN) return `${Number(percent.toPrecision(3))} %`;
   return `${percent >= 10 ? percent.toFixed(0) : inTwo} %`;
 }

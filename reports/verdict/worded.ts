@@ -1,23 +1,26 @@
-/** A verdict with its sentences, as `sweep --json` prints it. */
+/** The result of the sequential test with its sentences, as `sweep --json` and `--full` print it. */
+import { meanOf } from "../../src/experiment/statistics/averages.ts";
 import { FAR_WORLDS } from "../../src/experiment/statistics/far-more.ts";
-import { unseenShare } from "../../src/experiment/statistics/outliers.ts";
+import { partOutliers, unseenShare } from "../../src/experiment/statistics/outliers.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
+import { recommendedIn } from "../../src/verdict/answer.ts";
 import { isRunning } from "../../src/verdict/choice.ts";
-import { eventsOf } from "../../src/verdict/contest.ts";
+import { eventsOf, isWriter } from "../../src/verdict/contest.ts";
 import type { Finding, Rival } from "../../src/verdict/finding.ts";
 import { LIFE_TOLD_MAX, MARGIN } from "../../src/verdict/need.ts";
 import { ERROR_MAX, isSettled, type Verdict } from "../../src/verdict/verdict.ts";
-import { count } from "../number.ts";
-import { worldsWords } from "../protocols/words.ts";
-import { percentOf } from "./compared.ts";
-import { exactHeadline, failureWords, remarksOf } from "./exact.ts";
-import { armNames, type NameOf } from "./ranges.ts";
+import { significant } from "../answer/cells.ts";
+import { count, counted } from "../number.ts";
+import { armNames, type NameOf } from "../protocols/arm-names.ts";
+import { CONGESTED } from "../protocols/sentences.ts";
+import { seedsWords } from "../protocols/words.ts";
+import { comparisonWords, percentOf, quantityRatio } from "./compared.ts";
 
 /** A finding with its sentences. */
 export interface WordedFinding extends Finding {
-  /** Each with the reason why it does not do the work, in words; "" where it does. */
+  /** Each with the reason why it misses the reliability target; "" where it meets it. */
   readonly rivals: readonly (Rival & { readonly reason: string })[];
-  /** Whether more worlds are not needed. */
+  /** Whether no more seeds are needed. */
   readonly isSettled: boolean;
   readonly headline: string;
   readonly remarks: readonly string[];
@@ -25,96 +28,130 @@ export interface WordedFinding extends Finding {
 
 export interface WordedVerdict extends Omit<Verdict, "circumstances"> {
   readonly circumstances: readonly WordedFinding[];
-  /** The answer; over several sets of circumstances, who needs less in how many of them. */
+  /** The result; over several combinations of factors, how often each outcome occurs. */
   readonly headline: string;
-  /** How far the answers hold, each a sentence. */
+  /** The method and its limits, each a sentence. */
   readonly confidence: readonly string[];
 }
 
+/** Adds the sentences to the result of the sequential test. */
 export function worded(study: Study, verdict: Verdict): WordedVerdict {
   const nameOf = armNames(study);
   const circumstances = verdict.circumstances.map((finding) => ({
     ...finding,
     rivals: finding.rivals.map((rival) => ({ ...rival, reason: failureWords(rival) })),
     isSettled: isSettled(finding),
-    headline: exactHeadline(finding, nameOf),
+    headline: `${findingWords(finding, nameOf)}.${finding.moreWorlds ? ` About ${counted(finding.moreWorlds, "more seed")} may settle it.` : ""}`,
     remarks: remarksOf(finding, nameOf),
   }));
-  const [only] = circumstances;
   return {
     ...verdict,
     circumstances,
-    headline: circumstances.length === 1 ? only!.headline : overviewOf(circumstances, nameOf),
-    confidence: [...confidenceOf(verdict.circumstances), ...droppedWords(study)],
+    headline: circumstances.length === 1 ? circumstances[0].headline : overviewOf(circumstances, nameOf),
+    confidence: confidenceOf(study, verdict.circumstances),
   };
 }
 
-/** "Of 3 sets of circumstances, MQTT needs less in 1, Resonance needs less in 2." */
-function overviewOf(circumstances: readonly Finding[], nameOf: NameOf): string {
-  if (circumstances.length === 0) return "Nothing was run.";
-  const found = Map.groupBy(circumstances, (finding) => outcomeWords(finding, nameOf));
-  const parts = [...found].map(([words, list]) => `${words} in ${count(list.length)}`);
-  return `Of ${count(circumstances.length)} sets of circumstances, ${parts.join(", ")}.`;
-}
-
-function outcomeWords({ outcome, rivals, third }: Finding, nameOf: NameOf): string {
-  if (third?.comparison.outcome === "first") return `${nameOf(third.arm)} needs less`;
-  switch (outcome) {
-    case "equal":
-      return "there is no difference";
-    case "alone":
-      return "only one does the work";
-    case "open":
-      return "it is not yet certain";
-    case "undecided":
-      return "it is undecided";
-    case "none":
-      return rivals.length === 0 ? "there is nothing to compare" : "none does the work";
-    case "other":
-      return `${nameOf(rivals[0]!.arm)} needs less`;
-    default:
-      return `${outcome} needs less`;
+/** A finding as a sentence without its full stop. */
+export function findingWords(finding: Finding, nameOf: NameOf): string {
+  const { outcome, rivals, comparison, kind } = finding;
+  if (outcome === "none" && rivals.length === 0) return "There is nothing to compare with one protocol and one setting";
+  if (comparison === undefined) return "No seed has a result for every protocol";
+  const [first, second] = rivals.map(({ arm }) => nameOf(arm));
+  const failures = (state: Rival["state"]) =>
+    rivals
+      .filter((rival) => rival.state === state)
+      .map((rival) => `${nameOf(rival.arm)} ${failureWords(rival)}`)
+      .join("; ");
+  if (outcome === "none" || outcome === "alone") {
+    const able = rivals.find(({ state }) => state !== "out");
+    const start = able === undefined ? `Neither ${first} nor ${second}` : nameOf(able.arm);
+    return `${start} meets the reliability target${able === undefined ? ":" : ", but"} ${failures("out")}`;
   }
+  if (comparison.worlds === 0) return `${first} and ${second} were chosen, but no seed has compared them yet`;
+  const ratio = `${comparisonWords(first, second, comparison, kind)} over ${seedsWords(comparison.worlds)}`;
+  if (outcome === "equal") return `${ratio}, so they are within ${percentOf(MARGIN)}`;
+  if (isSettled(finding)) return ratio;
+  const doubts = failures("doubt");
+  const few = quantityRatio(comparison, kind).low === undefined ? ", too few for an interval" : "";
+  return `${ratio}${few}; ${doubts === "" ? "the ranking is not certain" : `${doubts}, which may be chance`}`;
 }
 
-/** On how little the figures of some rest. */
-function droppedWords({ arms }: Study): readonly string[] {
-  if (arms.every(isRunning)) return [];
-  return [
-    `Protocols that needed at least half as much again as the best in ${count(FAR_WORLDS)} worlds were simulated in no others: see the column “worlds”.`,
-  ];
+/** Why a protocol misses the reliability target, as the rest of a sentence after its name. */
+function failureWords({ failure, arm }: Rival): string {
+  if (failure === undefined) return "";
+  const { failing, share, best, allowed } = failure;
+  if (failing === "silent") return isWriter(arm) ? "generates no token" : "sends nothing";
+  if (failing === "undelivered") return `has a PDR of ${percentOf(share)} (best: ${percentOf(best!)})`;
+  const limit = allowed === undefined ? `best: ${percentOf(best!)}` : `allowed: ${percentOf(allowed)}`;
+  return `misses ${percentOf(share)} of the ${eventsOf(arm.kind)} (${limit})`;
 }
 
-const BATTERIES = `The busiest node is the one whose battery is empty first; if both need as many battery changes there, half of all batteries decide. Lives beyond ${LIFE_TOLD_MAX} years count as ${LIFE_TOLD_MAX}.`;
+/** Outliers and busy hours are mentioned where they move the logarithm of the ratio by this much. Own choice. */
+const NOTABLE = 0.2 * MARGIN;
 
-/** Events in a smaller share of all worlds than this are called rare. */
+/** What the ratio hides: a better third protocol, outliers, busy hours, and congestion in a minority of the seeds. */
+function remarksOf(finding: Finding, nameOf: NameOf): readonly string[] {
+  const { rivals, third, comparison, ratios, quietRatios, kind } = finding;
+  if (comparison === undefined) return [];
+  const remarks: string[] = [];
+  const ratio = (logs: readonly number[]) => significant(quantityRatio({ mean: meanOf(logs) }, kind).value);
+  const shift = (logs: readonly number[]) => Math.abs(comparison.mean - meanOf(logs));
+  if (
+    third !== undefined &&
+    isSettled(finding) &&
+    (third.comparison.outcome === "equal" || third.comparison.mean < 0)
+  ) {
+    const best = rivals.find(({ state }) => state === "counts")!;
+    remarks.push(`${comparisonWords(nameOf(third.arm), nameOf(best.arm), third.comparison, kind)}.`);
+  }
+  const { ordinary, outliers } = partOutliers(ratios);
+  if (outliers.length > 0 && shift(ordinary) >= NOTABLE)
+    remarks.push(`Without ${counted(outliers.length, "outlier")}, the ratio is ${ratio(ordinary)}.`);
+  if (quietRatios.length > 0 && shift(quietRatios) >= Math.max(NOTABLE, Math.abs(comparison.mean) / 2))
+    remarks.push(`Without the busiest tenth of the time, the ratio is ${ratio(quietRatios)}.`);
+  for (const { arm } of rivals) {
+    const loads = arm.worlds.flatMap((world) => world?.channelLoad?.max ?? []);
+    const congested = loads.filter((load) => load > CONGESTED).length;
+    if (congested > 0 && 2 * congested <= loads.length)
+      remarks.push(`The channel is congested with ${nameOf(arm)} in ${congested} of ${seedsWords(loads.length)}.`);
+  }
+  return remarks;
+}
+
+/** "Of 3 combinations, MQTT is best in 1, Resonance is best in 2." */
+function overviewOf(findings: readonly Finding[], nameOf: NameOf): string {
+  if (findings.length === 0) return "Nothing was run.";
+  const byOutcome = Map.groupBy(findings, (finding) => {
+    const best = recommendedIn(finding);
+    if (!isSettled(finding)) return "the ranking is not certain";
+    if (best.length === 1) return `${nameOf({ ...best[0], choices: {} })} is best`;
+    if (best.length > 1) return `the best are within ${percentOf(MARGIN)}`;
+    return finding.rivals.length === 0 ? "there is nothing to compare" : "none meets the reliability target";
+  });
+  const parts = [...byOutcome].map(([words, own]) => `${words} in ${count(own.length)}`);
+  return `Of ${count(findings.length)} combinations, ${parts.join(", ")}.`;
+}
+
+/** Events in a smaller share of the seeds than this are called rare. */
 const RARE = 0.1;
 
-function confidenceOf(circumstances: readonly Finding[]): readonly string[] {
-  const settled = circumstances.filter(({ outcome }) => outcome !== "open");
-  const counts = settled.flatMap(({ comparison }) => comparison?.worlds || []);
-  if (counts.length === 0) return [];
-  const all = circumstances.length === 1 ? "" : " for all circumstances together";
-  const worlds = Math.min(...counts);
-  const isRareUnseen = unseenShare(worlds, ERROR_MAX) > RARE;
-  const events = eventsOf(settled[0]!.rivals[0]?.arm.kind ?? "");
-  const isOfWriters = circumstances.every(({ kind }) => kind === "tokenTime");
+function confidenceOf({ arms }: Study, findings: readonly Finding[]): readonly string[] {
+  const counts = findings.flatMap(({ outcome, comparison }) => (outcome !== "open" && comparison?.worlds) || []);
+  const seeds = Math.min(...counts);
+  const method = [
+    `The sequential test uses anytime-valid ${percentOf(1 - ERROR_MAX)} confidence sequences for the median${findings.length === 1 ? "" : ", jointly over all combinations"}.`,
+    findings.some(({ kind }) => kind === "firstBattery" || kind === "batteries") &&
+      `It caps lifetimes at ${LIFE_TOLD_MAX} years; where network lifetimes are within ${percentOf(MARGIN)}, the median node lifetime decides.`,
+    findings.some(({ choosingWorlds }) => choosingWorlds > 0) &&
+      "Seeds 1, 5, 9 … only choose each side’s best protocol and settings; the other seeds compare them, which avoids selection bias.",
+    unseenShare(seeds, ERROR_MAX) > RARE &&
+      findings.some(({ kind }) => kind !== "tokenTime") &&
+      `An outlier that occurs with one seed in ten may be missing from ${seedsWords(seeds)}.`,
+  ];
+  const dropped = `Protocols that cost at least 1.5 times as much as the best over ${seedsWords(FAR_WORLDS)} were not simulated further.`;
   return [
-    `The intervals hold the typical world (the median), and err in at most ${percentOf(ERROR_MAX)} of studies${all}, however often one looks.`,
-    ...(circumstances.some(({ kind }) => kind === "firstBattery" || kind === "batteries") ? [BATTERIES] : []),
-    `Practically equal means no more than ${percentOf(MARGIN)} apart over the whole interval.`,
-    ...(isOfWriters
-      ? []
-      : [
-          `The range of ${events} missed holds with 95 % for a single look, and for ${events} like those that occurred.`,
-        ]),
-    ...(isRareUnseen && !isOfWriters
-      ? [`A rare event, such as a storm in one world of ten, may be missing from ${worldsWords(worlds)}.`]
-      : []),
-    ...(circumstances.some(({ choosingWorlds }) => choosingWorlds > 0)
-      ? [
-          "Worlds 1, 5, 9 … are used only to choose each side’s best protocol and settings. The chosen ones are compared in the other worlds, since in the worlds that chose them they may have been best by luck.",
-        ]
-      : []),
+    ...(counts.length === 0 ? [] : method.filter((one) => one !== false)),
+    ...(arms.every(isRunning) ? [] : [dropped]),
   ];
 }

@@ -247,6 +247,8 @@ export interface Judged {
   readonly sentences: readonly string[];
   /** What {@link JudgedRow.amount} tells: "battery life", or "bytes sent" where links cost no energy. */
   readonly compared: string;
+  /** The same for programs. */
+  readonly metric: "life" | "energy" | "power" | "bytes" | "speed";
   /** The best first. */
   readonly rows: readonly JudgedRow[];
   /** The digests of the first world, by protocol. */
@@ -257,6 +259,8 @@ export interface JudgedRow {
   readonly protocol: string;
   readonly label: string;
   readonly missed: string;
+  /** Distinct alarms that were missed at least once, and the share of all cases; `null` where that is not known. */
+  readonly alarms: { readonly missed: number; readonly of: number; readonly share: number } | null;
   /** What is compared, as answers have it: from the worst case on, by what the scenario leaves open: "2.4 to 3.9 years". */
   readonly amount: string;
   /** The worst case of `firstBatteryDays`. */

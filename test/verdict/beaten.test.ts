@@ -72,7 +72,7 @@ describe("a protocol that is clearly beaten", () => {
     expect(now!.savings.map(({ part, from, to }) => [part, from, to])).toEqual(
       before!.savings.map(({ part, from, to }) => [part, from, to]),
     );
-    expect(now!.savings.map(({ sentence }) => sentence).join(" ")).toContain("over 2 worlds");
-    expect(now!.confidence.at(-1)).toContain("in no others");
+    expect(now!.savings.map(({ comparison }) => comparison.worlds)).toContain(2);
+    expect(now!.confidence).toHaveLength(before!.confidence.length + 1);
   });
 });

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { viewOf } from "../../reports/study/view.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
-import { answerOf } from "../../src/verdict/answer.ts";
+import { answerOf, recommendedIn } from "../../src/verdict/answer.ts";
 import { verdictOfStudy } from "../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "./made-study.ts";
 
-const headlineOf = (study: Study) => viewOf(study, verdictOfStudy(study)).answer.headline;
+const recommended = (study: Study) => recommendedIn(verdictOfStudy(study).circumstances[0]);
 const delivering = (share: number) => () => ({ deliveries: 12_000 * share, deliveryRatio: share });
 
 describe("a study of one protocol", () => {
@@ -16,11 +16,9 @@ describe("a study of one protocol", () => {
     world: delivering(share),
   });
 
-  it("names the setting that wins, and what it wins", () => {
+  it("names the setting that wins", () => {
     const study = studyOf([router("A", 0.95), router("B", 0.75), router("C", 0.74)], 16);
-    expect(headlineOf(study)).toMatch(
-      /^Use roles router \[A\]: .* With roles router \[B\], 75 % of its messages arrive\./,
-    );
+    expect(recommended(study)).toEqual([study.arms[0]]);
   });
 
   it("calls settings equal that are", () => {
@@ -30,7 +28,7 @@ describe("a study of one protocol", () => {
       energyJ: 10,
     });
     const study = studyOf([preset("LongFast"), preset("MediumFast")], 8);
-    expect(headlineOf(study)).toMatch(/^Radio preset \w+ or radio preset \w+ makes no difference here/);
+    expect(recommended(study)).toHaveLength(2);
   });
 
   it("compares circumstances where nothing else was varied", () => {
@@ -42,7 +40,7 @@ describe("a study of one protocol", () => {
     const study = studyOf([lossy(0, 10), lossy(0.2, 20)], 8);
     const verdict = verdictOfStudy(study);
     expect(verdict.circumstances).toHaveLength(1);
-    expect(headlineOf(study)).toMatch(/channel loss 0: /);
+    expect(recommended(study).map(({ choices }) => choices)).toEqual([{ "channel.loss": 0 }]);
   });
 });
 
@@ -55,7 +53,7 @@ describe("a study without MQTT or Resonance", () => {
       ],
       8,
     );
-    expect(headlineOf(study)).toMatch(/^Use Meshtastic \(changes\): /);
+    expect(recommended(study)).toEqual([study.arms[1]]);
   });
 });
 
@@ -98,9 +96,9 @@ describe("the order of protocols", () => {
       ],
       12,
     );
-    const { answer, sites } = viewOf(study, verdictOfStudy(study));
+    const { sites } = viewOf(study, verdictOfStudy(study));
     expect(sites[0]!.best.map(({ arm }) => arm.protocol)).toEqual(["resonance-tree", "mqtt-sn", "mqtt", "resonance"]);
-    expect(answer.headline).toMatch(/^Resonance \(tree\) or MQTT-SN makes no difference here/);
+    expect(recommended(study).map(({ protocol }) => protocol)).toEqual(["resonance-tree", "mqtt-sn"]);
   });
 });
 
@@ -108,29 +106,3 @@ function life(years: number) {
   const days = 365.25 * years;
   return () => ({ lifeDays: { firstDead: days, tenthDead: days, median: days, projected: true, atShelfLife: false } });
 }
-
-describe("a swept setting beside several protocols", () => {
-  const clock = (router: string, share: number): MadeArm => ({
-    protocol: "by-the-clock",
-    kind: "meshtastic",
-    choices: { "protocols.by-the-clock.router": router },
-    energyJ: 10,
-    world: () => ({ ...delivering(share)(), events: 100, trueEvents: 100, missedEvents: 40 }),
-  });
-  const axis = { paths: ["protocols.by-the-clock.router"], steps: [["A"], ["B"]], isChoice: true };
-  const deaf = { ...clock("", 0.7), protocol: "changes", choices: {} };
-  const studied = (a: number, b: number) => ({
-    ...studyOf([clock("A", a), clock("B", b), deaf], 16),
-    axes: [axis],
-  });
-
-  it("has a verdict of its own, even where nothing does the work", () => {
-    expect(headlineOf(studied(0.95, 0.75))).toContain(
-      "Router: use A. With it, 95 % of the messages arrive; with B, 75 % of the messages arrive.",
-    );
-  });
-
-  it("is said to make no difference where it makes none", () => {
-    expect(headlineOf(studied(0.95, 0.95))).toContain("Router: A and B make no difference.");
-  });
-});

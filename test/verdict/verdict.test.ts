@@ -25,34 +25,24 @@ const thresholds = [
 
 describe("the verdict of a study", () => {
   it.each([
-    [80, "Resonance", "Over 6 worlds, Resonance needs 19 to 21 % less energy than MQTT."],
-    [120, "MQTT", "Over 6 worlds, MQTT needs 16 to 18 % less energy than Resonance."],
-    [100, "equal", "Practically equal: "],
-  ])("with Resonance at %d J against 100 J", (energyJ, outcome, headline) => {
+    [80, "Resonance"],
+    [120, "MQTT"],
+    [100, "equal"],
+  ])("with Resonance at %d J against 100 J", (energyJ, outcome) => {
     const verdict = verdictOfStudy(studyOf([mqtt, { ...resonance, energyJ }], 6));
     expect(verdict.circumstances[0]!.outcome).toBe(outcome);
     expect(verdict.isSettled).toBe(true);
-    expect(verdict.headline).toContain(headline);
   });
 
-  it("calls two that need exactly the same equal, in words that make sense", () => {
-    const same = { world: () => ({ energyJ: 5 }) };
-    expect(
-      only(
-        [
-          { ...mqtt, ...same },
-          { ...resonance, ...same },
-        ],
-        6,
-      ).headline,
-    ).toMatch(/^Practically equal: over 6 worlds, \w+ needs about as much energy as \w+\.$/);
+  it("calls two equal that need exactly the same", () => {
+    const arms = [mqtt, resonance].map((arm) => ({ ...arm, world: () => ({ energyJ: 5 }) }));
+    expect(only(arms, 6)).toMatchObject({ outcome: "equal", comparison: { mean: 0 } });
   });
 
   it("is open while worlds are few, and undecided once the budget is spent", () => {
     const early = only([mqtt, resonance], 4, 20);
     expect([early.outcome, early.isSettled, early.moreWorlds]).toEqual(["open", false, 2]);
-    expect(early.headline).toContain("About 2 more may settle it.");
-    expect(only([mqtt, resonance], 1).headline).toContain("About 5 more may settle it.");
+    expect(only([mqtt, resonance], 1).moreWorlds).toBe(5);
     expect(only([mqtt, resonance], 4).outcome).toBe("undecided");
     expect(verdictOfStudy(studyOf([mqtt, resonance], 4), { isSpent: false }).circumstances[0]!.outcome).toBe("open");
   });
@@ -60,8 +50,8 @@ describe("the verdict of a study", () => {
   it("has nothing to compare with one side, and says nothing of worlds not yet run", () => {
     expect(only([mqtt], 6).outcome).toBe("none");
     expect(only([mqtt, { ...resonance, readsTruth: true }], 6).outcome).toBe("none");
-    expect(only([mqtt, resonance], 0, 6).headline).toContain("no world has been run");
-    expect(verdictOfStudy(studyOf([], 0)).headline).toBe("Nothing was run.");
+    expect(only([mqtt, resonance], 0, 6).comparison).toBeUndefined();
+    expect(verdictOfStudy(studyOf([], 0)).circumstances).toEqual([]);
   });
 
   it("leaves out worlds that failed", () => {
@@ -73,18 +63,14 @@ describe("the verdict of a study", () => {
   it("says what a few worlds add", () => {
     const stormy = { ...mqtt, energyJ: (position: number) => (position % 10 === 3 ? 300 : 100) };
     const { remarks } = only([stormy, resonance], 20);
-    expect(remarks).toEqual([
-      "In ordinary worlds Resonance needs 20 % less energy than MQTT; 2 of 20 worlds make it 28 % less energy on average.",
-    ]);
+    expect(remarks).toEqual([expect.stringMatching(/2 outliers.* 0\.(79|80)/)]);
   });
 
   it("says that a few hours decide where they make most of the difference", () => {
     const busy = (busiestTenthJ: number) => (position: number) => ({ energyJ: 100 + position / 10, busiestTenthJ });
     const even = { ...resonance, world: (position: number) => ({ energyJ: 80 + position / 10, busiestTenthJ: 8 }) };
     const found = only([{ ...mqtt, world: busy(25) }, even], 7);
-    expect(found.remarks.join()).toBe(
-      "A few busy hours decide: without the busiest tenth of the time, Resonance needs 4 % less energy than MQTT; with it, 20 % less energy.",
-    );
+    expect(found.remarks.join()).toMatch(/busiest tenth.* 0\.96/);
     expect(only([{ ...mqtt, world: busy(10) }, even], 7).remarks).toEqual([]);
   });
 
@@ -93,9 +79,7 @@ describe("the verdict of a study", () => {
       ...resonance,
       world: (position: number) => ({ channelLoad: { mean: 0.1, max: position < worlds ? 0.9 : 0.1 } }),
     });
-    expect(only([mqtt, loaded(2)], 7).remarks.join()).toContain(
-      "In 2 of 7 worlds, the radio channel is congested with Resonance.",
-    );
+    expect(only([mqtt, loaded(2)], 7).remarks.join()).toContain("2 of 7");
     expect(only([mqtt, loaded(6)], 7).remarks.join()).not.toContain("congested");
   });
 
@@ -103,9 +87,8 @@ describe("the verdict of a study", () => {
     const deadband = { protocol: "deadband", energyJ: 60 };
     const found = only([mqtt, resonance, deadband], 10);
     expect(found.outcome).toBe("Resonance");
-    expect(found.remarks).toEqual([
-      "Neither is best: Raw UDP with deadband needs 24 to 26 % less energy than Resonance.",
-    ]);
+    expect(found.third).toMatchObject({ arm: { protocol: "deadband" }, comparison: { outcome: "first" } });
+    expect(found.remarks).toEqual([expect.stringMatching(/^Raw UDP.* 0\.7[45]/)]);
   });
 
   it("recommends nobody while who is neither seems to need less, and that is not certain", () => {
@@ -124,13 +107,10 @@ describe("each protocol at its best setting", () => {
     const found = only([mqtt, ...thresholds], 8);
     expect(found.rivals.map(({ arm }) => arm.choices)).toEqual([{ "protocols.resonance.threshold": "0.2" }, {}]);
     expect(found).toMatchObject({ outcome: "Resonance", choosingWorlds: 2, comparison: { worlds: 6 } });
-    expect(found.headline).toContain("Resonance with threshold 0.2 needs");
   });
 
   it("says how many worlds are missing while none has judged", () => {
-    expect(only([mqtt, ...thresholds], 1).headline).toMatch(
-      /no world has judged them yet\. About 7 more may settle it\.$/,
-    );
+    expect(only([mqtt, ...thresholds], 1)).toMatchObject({ comparison: { worlds: 0 }, moreWorlds: 7 });
   });
 
   it("gains nothing from luck in the worlds that choose", () => {
@@ -160,7 +140,7 @@ describe("missed events", () => {
   it("disqualify nobody by one event on one seed in five", () => {
     const found = only([mqtt, missing((position) => (position === 2 ? 1 : 0))], 6);
     expect(found.outcome).toBe("Resonance");
-    expect(found.remarks[0]).toBe("Resonance missed 1.7 % of the alarms where MQTT missed none.");
+    expect(found.rivals[0]).toMatchObject({ state: "counts", missedShare: 1 / 60 });
   });
 
   it("keep a verdict open while they may be chance, and then disqualify", () => {
@@ -168,9 +148,7 @@ describe("missed events", () => {
     expect(only([mqtt, deaf], 6, 20)).toMatchObject({ outcome: "open", isSettled: false });
     const found = only([mqtt, deaf], 10);
     expect(found).toMatchObject({ outcome: "alone", isSettled: true });
-    expect(found.headline).toBe(
-      "Only MQTT does the work; Resonance missed 40 % of the alarms where the most attentive missed none.",
-    );
+    expect(found.rivals[0].failure).toMatchObject({ failing: "missed", share: 0.4, best: 0 });
   });
 
   it("of the one that needs more anyway change nothing", () => {
@@ -183,9 +161,10 @@ describe("missed events", () => {
       world: () => ({ events: 100, trueEvents: 100, missedEvents }),
     });
     const found = only([deaf(mqtt, 40), deaf(resonance, 40)], 12);
-    expect([found.outcome, found.headline]).toEqual([
-      "none",
-      "Neither Resonance nor MQTT does the work: Resonance missed 40 % of the alarms where 10 % may be missed; MQTT missed 40 % of the alarms where 10 % may be missed.",
+    expect(found.outcome).toBe("none");
+    expect(found.rivals.map(({ failure }) => [failure.share, failure.allowed])).toEqual([
+      [0.4, 0.1],
+      [0.4, 0.1],
     ]);
     expect(only([deaf(mqtt, 10), deaf(resonance, 10)], 12).outcome).toBe("Resonance");
   });
@@ -215,8 +194,8 @@ describe("missed events", () => {
   it("count as much as deliveries and silence", () => {
     const unheard = { ...resonance, world: () => ({ deliveries: 6_000, deliveryRatio: 0.5 }) };
     const silent = { ...resonance, world: () => ({ transmissions: 0 }) };
-    expect(only([mqtt, unheard], 10).headline).toContain("Resonance delivered 50 % where the best delivered 100 %");
-    expect(only([mqtt, silent], 10).headline).toContain("Resonance sent nothing");
+    expect(only([mqtt, unheard], 10).rivals[0].failure).toMatchObject({ failing: "undelivered", share: 0.5 });
+    expect(only([mqtt, silent], 10).rivals[0].failure).toMatchObject({ failing: "silent" });
   });
 });
 
@@ -233,13 +212,12 @@ describe("several sets of circumstances", () => {
     expect(verdictOfStudy(studyOf(losses, 6)).isSettled).toBe(false);
     const verdict = verdictOfStudy(studyOf(losses, 8));
     expect(verdict.isSettled).toBe(true);
-    expect(verdict.headline).toBe("Of 3 sets of circumstances, Resonance needs less in 2, MQTT needs less in 1.");
-    expect(verdict.circumstances[2]!.headline).toContain("Over 8 worlds, MQTT needs");
+    expect(verdict.circumstances.map(({ outcome }) => outcome)).toEqual(["Resonance", "Resonance", "MQTT"]);
   });
 
   it("have a leader while they are under way", () => {
     expect(leaderOf(studyOf(losses, 1, 8))).toBe("Resonance leads in 2 of 3");
-    expect(leaderOf(studyOf([mqtt, resonance], 1, 8))).toBe("Resonance leads: 20 % less energy than MQTT");
+    expect(leaderOf(studyOf([mqtt, resonance], 1, 8))).toMatch(/^Resonance .* 0\.(79|80).* MQTT$/);
     expect(leaderOf(studyOf([mqtt, resonance], 0, 8))).toBeUndefined();
   });
 });

@@ -7,7 +7,7 @@ import type { Side } from "../../../src/verdict/contest.ts";
 import { type Finding, findingOf } from "../../../src/verdict/finding.ts";
 import { kindOf, MARGIN } from "../../../src/verdict/need.ts";
 import { ERROR_MAX, type Verdict } from "../../../src/verdict/verdict.ts";
-import { comparedTo } from "../../verdict/compared.ts";
+import { factorWords } from "../../verdict/compared.ts";
 
 /** Who needs less; `equal` in practice, or `none` does the work. */
 export type Winner = Side | "equal" | "none";
@@ -143,8 +143,8 @@ function ratioOf({ rivals, comparison }: Finding): number {
   return rivals[0]?.side === "MQTT" || rivals[1]?.side === "Resonance" ? mean : -mean;
 }
 
-/** "12 % less energy": by how much the first needs less so far. */
+/** "0.880× energy": the first rival's ratio to the second so far. */
 export function leadWords({ comparison, kind }: Finding): string {
   if (comparison === undefined || comparison.worlds === 0) return "";
-  return comparedTo(Math.exp(comparison.mean), 1, kind).replace(/ (than|as|of)$/, "");
+  return factorWords(comparison.mean, kind);
 }

@@ -1,8 +1,6 @@
 /** What would turn the verdict, as a part of a study's page: a ranked list that needs no script, no colour and no width. */
-import { quotientsOf } from "../../../src/experiment/statistics/comparison.ts";
 import { bullets, type Html, html, tight } from "../../page/html.ts";
 import { capital } from "../../protocols/words.ts";
-import { rangeWords } from "../../verdict/ranges.ts";
 import type { CsvTable } from "../csv.ts";
 import { dataLink } from "../data-figure.ts";
 import { type FlipVerdict, isTurned, type JudgedRange, type JudgedStep, leadWords } from "./judge.ts";
@@ -37,7 +35,7 @@ function rangeItem(range: JudgedRange, verdict: FlipVerdict): Html {
   return html`<li><h3>${capital(range.name)}</h3><ul class="steps">${steps}</ul><small>Why these values: ${tight(range.source)}.</small></li>`;
 }
 
-/** "Resonance, 9 to 12 % less energy", with a question mark where that may be chance. */
+/** "Resonance, 0.900× energy", with a question mark where that may be chance. */
 function stepWords({ finding, winner, likely }: JudgedStep): string {
   const who = winner ?? likely;
   const doubt = winner === undefined ? "?" : "";
@@ -47,6 +45,5 @@ function stepWords({ finding, winner, likely }: JudgedStep): string {
   const name = who === "other" ? "neither" : who;
   const isAlone = finding.outcome === "alone" || finding.rivals.some(({ state }) => state !== "counts");
   if (isAlone) return `only ${name}${doubt}`;
-  const range = winner === undefined ? undefined : rangeWords(quotientsOf(finding.comparison!.interval), finding.kind);
-  return `${name}, ${range?.replace(/ (than|as|of)$/, "") ?? leadWords(finding)}${doubt}`;
+  return `${name}, ${leadWords(finding)}${doubt}`;
 }

@@ -1,7 +1,7 @@
 /** What would turn a verdict, prepared for a page and for a terminal. */
 import type { Study } from "../../../src/experiment/sweep/study.ts";
 import type { Verdict } from "../../../src/verdict/verdict.ts";
-import { armNames } from "../../verdict/ranges.ts";
+import { armNames } from "../../protocols/arm-names.ts";
 import { type CsvTable, csvTable } from "../csv.ts";
 import { type FlipVerdict, flipVerdictOf, isTurned } from "./judge.ts";
 import type { FlipView } from "./section.ts";

@@ -1,11 +1,9 @@
-/** When silence pays, in sentences. */
+/** Where report by exception extends the lifetime, in sentences. */
 
 import { LIFE_TOLD_MAX, MARGIN } from "../../../src/verdict/need.ts";
 import type { Effect, SilenceCell, SilenceMap } from "../../../src/verdict/silence-map.ts";
 import { count } from "../../number.ts";
 import { short, yearsWords } from "../../protocols/gauge.ts";
-import { withoutUnit } from "../../protocols/sentences.ts";
-import { capital } from "../../protocols/words.ts";
 import { percentOf } from "../../verdict/compared.ts";
 import type { NamedAxis } from "../settings.ts";
 
@@ -16,7 +14,7 @@ export interface SilenceWords {
 }
 
 /** How far these statements hold. */
-export const SILENCE_CONFIDENCE = `Lives beyond ${LIFE_TOLD_MAX} years count as ${LIFE_TOLD_MAX}, and up to ${percentOf(MARGIN)} apart makes no difference. Both protocols meet the same readings and losses.`;
+export const SILENCE_CONFIDENCE = `Lifetimes are capped at ${LIFE_TOLD_MAX} years, and count as equal within ${percentOf(MARGIN)}. Both protocols see the same readings and losses.`;
 
 export function silenceMapWords(map: SilenceMap, axes: readonly [NamedAxis, NamedAxis]): SilenceWords {
   const fair = map.cells.filter(({ failing }) => failing === undefined);
@@ -27,20 +25,21 @@ export function silenceMapWords(map: SilenceMap, axes: readonly [NamedAxis, Name
     ...failingWords(map, axes),
     sureWords(map),
   ];
-  if (fair.length === 0) return { headline: "Nothing tells here when silence pays.", sentences: others };
+  if (fair.length === 0)
+    return { headline: "In no case do both protocols meet the reliability target.", sentences: others };
   if (paying.length === 0)
     return {
-      headline: "Reporting only changes makes no battery last longer here: any will do.",
+      headline: "Report by exception extends the network lifetime in no case.",
       sentences: others,
     };
   const best = paying.reduce((a, b) => (b.factor > a.factor ? b : a));
   const [now, before] = [yearsWords(best.yearsWithChanges), yearsWords(best.yearsWithAll)];
-  const most = `the first battery lasts up to ${short(best.factor)} times as long, ${withoutUnit(now, before)} instead of ${before} (${placeWords(best, axes)})`;
+  const most = `by a factor of up to ${short(best.factor)}, from ${before} to ${now} (${placeWords(best, axes)})`;
   const idle = idleWords(fair, axes);
   const where =
-    paying.length === fair.length ? "everywhere" : `in ${count(paying.length)} of ${count(fair.length)} cases`;
+    paying.length === fair.length ? "in every case" : `in ${count(paying.length)} of ${count(fair.length)} cases`;
   return {
-    headline: `Reporting only changes pays ${where}: ${most}.${idle === "" ? "" : ` ${idle}`}`,
+    headline: `Report by exception extends the network lifetime ${where}, ${most}.${idle === "" ? "" : ` ${idle}`}`,
     sentences: others,
   };
 }
@@ -50,10 +49,10 @@ function placeWords({ across, up }: SilenceCell, [x, y]: readonly [NamedAxis, Na
   return `${x.title} ${x.steps[across]!}, ${y.title} ${y.steps[up]!}`;
 }
 
-/** The ends of both axes at which nothing pays: "Any will do where the sampling interval is 5 min or more." */
+/** The ends of both axes at which nothing pays: "It gains nothing where the sampling interval is 5 min or more." */
 function idleWords(cells: readonly SilenceCell[], [x, y]: readonly [NamedAxis, NamedAxis]): string {
   const ends = [endWords(x, cells, "across"), endWords(y, cells, "up")].flat();
-  return ends.length === 0 ? "" : `Any will do where ${ends.join(", and where ")}.`;
+  return ends.length === 0 ? "" : `It gains nothing where ${ends.join(", and where ")}.`;
 }
 
 function endWords(
@@ -73,31 +72,27 @@ function endWords(
 
 function costWords(costing: readonly SilenceCell[], axes: readonly [NamedAxis, NamedAxis]): string {
   const worst = costing.reduce((a, b) => (b.factor < a.factor ? b : a));
-  return `In ${count(costing.length)} ${costing.length === 1 ? "case" : "cases"} batteries last less long with changes only, down to ${short(worst.factor)} times as long (${placeWords(worst, axes)}).`;
+  return `In ${count(costing.length)} ${costing.length === 1 ? "case" : "cases"} it shortens the lifetime, by a factor down to ${short(worst.factor)} (${placeWords(worst, axes)}).`;
 }
 
-/** Batteries alone decide nothing where one of both does not do the work. */
+/** Lifetimes are not compared where one of the two misses the reliability target. */
 function failingWords({ cells }: SilenceMap, axes: readonly [NamedAxis, NamedAxis]): readonly string[] {
   return [false, true].flatMap((isQuiet) => {
     const own = cells.filter(({ failing }) => failing?.isQuiet === isQuiet);
     if (own.length === 0) return [];
-    const who = isQuiet
-      ? "changes only miss too much, or do not arrive"
-      : "not every reading arrives, so that only changes do the work";
+    const who = `${isQuiet ? "report by exception" : "sending every reading"} misses the reliability target`;
     return [
       `In ${count(own.length)} ${own.length === 1 ? "case" : "cases"} ${who}: ${placeWords(own[0]!, axes)}${own.length > 1 ? " and others" : ""}.`,
     ];
   });
 }
 
-/** Whether another seed may turn a cell. */
+/** Whether another seed may change a cell. */
 function sureWords({ cells }: SilenceMap): string {
-  const worlds = Math.max(...cells.map((cell) => cell.worlds));
-  if (worlds === 1) return "One world was simulated: another seed may turn cells.";
+  const seeds = Math.max(...cells.map(({ worlds }) => worlds));
+  if (seeds === 1) return "One seed was simulated; another may change some cells.";
   const open = cells.filter(({ isAgreed }) => !isAgreed).length;
   return open === 0
-    ? `All ${count(worlds)} worlds agree on each cell.`
-    : capital(
-        `in ${count(open)} of ${count(cells.length)} cells the ${count(worlds)} worlds differ on whether it pays: these have a question mark.`,
-      );
+    ? `All ${count(seeds)} seeds agree on each cell.`
+    : `The ${count(seeds)} seeds disagree in ${count(open)} of ${count(cells.length)} cells, which have a question mark.`;
 }

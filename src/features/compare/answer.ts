@@ -3,17 +3,19 @@ import type { Answer, Section } from "../../../reports/answer/answer.ts";
 import { expectationLines } from "../../../reports/expectations.ts";
 import { warningsOf } from "../../../reports/notes.ts";
 import { count, counted, duration, wholePercent } from "../../../reports/number.ts";
+import { ArmNames } from "../../../reports/protocols/arm-names.ts";
 import { CONGESTED } from "../../../reports/protocols/sentences.ts";
 import { listWords } from "../../../reports/protocols/words.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
-import type { RunResult } from "../../experiment/result.ts";
+import type { EnergyByState, RunResult } from "../../experiment/result.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import type { IntervalMethod } from "../../study/estimate.ts";
 import { estimateOf, MISSED_ALARMS } from "../../study/quantity.ts";
 import { loggedAlarms } from "../../verdict/alarms.ts";
+import { missesOf } from "../../verdict/misses.ts";
+import { kindOf } from "../../verdict/need.ts";
 import { studyOfRun } from "../../verdict/one-world.ts";
-import { ArmNames } from "./arm-names.ts";
 import { conclusionOf } from "./conclusion.ts";
 import { comparisonTable, explainingTables, type Findings, referenceTables } from "./tables.ts";
 
@@ -116,6 +118,8 @@ export function runAnswer(result: RunResult): Answer {
     ...answer,
     sections: [
       ...section("batteries", "Batteries", [...firstBatteries(result), ...largeParts(result)]),
+      ...section("energy", "Energy", dominantStates(result), true),
+      ...section("caveats", "Caveats", caveatsOf(result), true),
       ...section("faults", "Faults", result.happened ?? []),
       ...section("expectations", "Expectations", expectationLines(result)),
       ...answer.sections,
@@ -147,6 +151,46 @@ function largeParts({ protocols }: RunResult): readonly string[] {
     energyByStateJ.parts === undefined || energyJ === 0 ? [] : [energyByStateJ.parts / energyJ],
   );
   if (!(Math.max(...shares) >= LARGE_PARTS)) return [];
-  const range = [...new Set([Math.min(...shares), Math.max(...shares)].map(wholePercent))].join(" to ");
-  return [`Sensors and other parts (nodes.draws) take ${range} of the energy, which no protocol can save.`];
+  return [
+    `Sensors and other parts (nodes.draws) take ${shareRange(shares)} of the energy, which no protocol can save.`,
+  ];
+}
+
+function shareRange(shares: readonly number[]): string {
+  return [...new Set([Math.min(...shares), Math.max(...shares)].map(wholePercent))].join(" to ");
+}
+
+const STATES: { readonly [state in Exclude<keyof EnergyByState, "parts">]: string } = {
+  sleep: "Sleep",
+  cpu: "The CPU",
+  transmit: "Transmitting",
+  receive: "Receiving",
+  idleListening: "Idle listening",
+};
+
+/** The states that take at least half of a protocol's energy. */
+function dominantStates({ protocols }: RunResult): readonly string[] {
+  return (Object.keys(STATES) as (keyof typeof STATES)[]).flatMap((state) => {
+    const own = Object.entries(protocols)
+      .map(([name, { metrics }]) => ({ name, share: metrics.energyByStateJ[state] / metrics.energyJ }))
+      .filter(({ share }) => share >= 0.5 && share <= 1);
+    const [range, names] = [shareRange(own.map(({ share }) => share)), own.map(({ name }) => name)];
+    return own.length === 0 ? [] : [`${STATES[state]} takes ${range} of the energy with ${listWords(names)}.`];
+  });
+}
+
+/** What the table's empty or flattering cells do not show. */
+function caveatsOf(result: RunResult): readonly string[] {
+  const kind = kindOf(studyOfRun(result));
+  if (kind === "tokenTime") return [];
+  const all = Object.entries(result.protocols).map(([name, { metrics }]) => ({ name, ...metrics }));
+  const deaths = all.flatMap(({ name, deaths }) => (deaths > 0 ? [`${count(deaths)} with ${name}`] : []));
+  const why = all.some(({ events, anomalousWindows }) => events === 0 || anomalousWindows === 0)
+    ? "no alarm occurred: set a longer duration, or check the alarm's limits"
+    : "the scenario defines none (audience.alarm, or labelled windows)";
+  return [
+    all.every((one) => missesOf(one) === null) && `Missed alarms are not known, because ${why}.`,
+    deaths.length > 0 && `Nodes died (${deaths.join(", ")}); the PDR counts only what living nodes sent.`,
+    kind === "bytes" && "No radio was simulated, so energy and lifetime are not compared.",
+  ].filter((one) => one !== false);
 }

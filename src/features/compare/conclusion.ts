@@ -1,22 +1,23 @@
 /** The conclusion of a comparison in at most three sentences: Resonance against MQTT, its causes, and the best of all. */
-import { digitsOf, significant } from "../../../reports/answer/cells.ts";
+import { significant } from "../../../reports/answer/cells.ts";
 import { count, wholePercent } from "../../../reports/number.ts";
 import { capital, listWords } from "../../../reports/protocols/words.ts";
+import { QUANTITIES, type QuantityWords, ratioWords } from "../../../reports/verdict/compared.ts";
 import { meanOf } from "../../experiment/statistics/averages.ts";
 import { type ComparedArm, type ComparedGroup, LIFETIME } from "../../study/comparison.ts";
 import type { Estimate } from "../../study/estimate.ts";
 import { MISSED_ALARMS } from "../../study/quantity.ts";
 import { eventsOf } from "../../verdict/contest.ts";
 import { MARGIN } from "../../verdict/need.ts";
-import { cellOf, columnFor } from "./metric-column.ts";
+import { columnFor } from "./metric-column.ts";
 import { armIn, type Findings } from "./tables.ts";
 
-/** By primary metric: "A has 2 times the network lifetime of B", "A has the longest lifetime". */
-const WORDS: { readonly [metric: string]: { readonly verb: string; readonly noun: string; readonly best: string } } = {
-  [LIFETIME]: { verb: "has", noun: "network lifetime", best: "longest lifetime" },
-  energyJ: { verb: "uses", noun: "energy", best: "lowest energy" },
-  bytesOnAir: { verb: "sends", noun: "bytes", best: "fewest bytes on air" },
-  tokensPerS: { verb: "has", noun: "token rate", best: "highest token rate" },
+/** By primary metric. */
+const WORDS: { readonly [metric: string]: QuantityWords } = {
+  [LIFETIME]: QUANTITIES.firstBattery,
+  energyJ: QUANTITIES.energy,
+  bytesOnAir: QUANTITIES.bytes,
+  tokensPerS: QUANTITIES.tokenTime,
 };
 
 /** The sentences; one that says so where nothing has a result. */
@@ -36,7 +37,6 @@ const includesOne = ({ interval }: Estimate): boolean =>
 
 function pairSentence(findings: Findings, group: ComparedGroup): string {
   const { names, comparison } = findings;
-  const { verb, noun } = WORDS[comparison.primary];
   const [pair] = group.pairs;
   const ratio = ratioIn(group, findings);
   const arms = pair === undefined ? group.arms : [armIn(group, pair.arm), armIn(group, pair.baseline)];
@@ -46,10 +46,8 @@ function pairSentence(findings: Findings, group: ComparedGroup): string {
   });
   const but = failures.length === 0 ? "" : `, but ${listWords(failures)}`;
   if (ratio === undefined) return `${listWords(arms.map((arm) => valueWords(findings, arm)))}${but}.`;
-  const { value, low, high } = digitsOf(cellOf(ratio) as { value: number });
-  const interval =
-    low === undefined ? "" : ` (95 % CI ${low} to ${high}${includesOne(ratio) ? ", which includes 1" : ""})`;
-  return `${names.name(arms[0])} ${verb} ${value} times the ${noun} of ${names.name(arms[1])}${interval}${but}.`;
+  const [subject, baseline] = arms.map((arm) => names.name(arm));
+  return `${ratioWords(subject, baseline, { value: ratio.mean, ...ratio.interval }, WORDS[comparison.primary])}${but}.`;
 }
 
 /** "MQTT has a network lifetime of 1.2 years". */

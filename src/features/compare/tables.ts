@@ -1,6 +1,7 @@
 /** The tables of a comparison. */
 import type { Row, RowGroup, Table } from "../../../reports/answer/answer.ts";
 import { wholePercent } from "../../../reports/number.ts";
+import type { ArmNames } from "../../../reports/protocols/arm-names.ts";
 import { listWords } from "../../../reports/protocols/words.ts";
 import { lifeAssumptions } from "../../../reports/verdict/left-open.ts";
 import type { Reference } from "../../experiment/result.ts";
@@ -10,7 +11,6 @@ import { estimateOf, MISSED_ALARMS, ratioOf } from "../../study/quantity.ts";
 import { eventsOf } from "../../verdict/contest.ts";
 import { DELIVERED_MIN, MISSED_MAX, MISSED_MORE_MAX } from "../../verdict/service.ts";
 import { simulatedOf } from "../../verdict/spread.ts";
-import type { ArmNames } from "./arm-names.ts";
 import { cellOf, columnFor, type MetricColumn } from "./metric-column.ts";
 
 /** What tables and conclusions are made from. */

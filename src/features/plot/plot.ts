@@ -2,13 +2,13 @@
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cells.ts";
 import type { Figure } from "../../../reports/figure/spec.ts";
+import { ArmNames } from "../../../reports/protocols/arm-names.ts";
 import type { CsvTable } from "../../../reports/study/csv.ts";
 import { SettingWords } from "../../../reports/study/settings.ts";
 import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
 import { MISSED_ALARMS } from "../../study/quantity.ts";
 import { combinationsOf, keyOf, type Series, type SeriesPoint, seriesOf } from "../../study/series.ts";
 import { methodWords, studyFacts } from "../compare/answer.ts";
-import { ArmNames } from "../compare/arm-names.ts";
 import { cellOf, columnFor, type MetricColumn } from "../compare/metric-column.ts";
 import { type Layout, layoutOf, PlotError, type PlotRequest, positionsOf } from "./layout.ts";
 

@@ -25,7 +25,7 @@ export function assumedOf(
       ? []
       : [[`all of them measure as ${printable(alike[0]!)} does`, "--value all: each column is a node"] as const]),
     ...(deployment.sockets === undefined && plant.kind === "sockets"
-      ? [["sockets for the relays", "--sockets"] as const]
+      ? [["mains-powered relays", "--sockets"] as const]
       : []),
     ...(deployment.areaM === undefined ? [[`${spacing} apart`, "--area"] as const] : []),
     ...(deployment.board === undefined ? [[`${boardName(String(board))} boards`, "--board"] as const] : []),

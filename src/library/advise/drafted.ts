@@ -28,7 +28,7 @@ const NUMBERED_MIN = 3;
  * Why a log is to be read again, each of its columns as a node's own; `undefined` where it is not.
  * @param nodes as many as somebody says; `undefined`: nobody does
  */
-export function ownColumnsIn({ alike }: Drafted, nodes: number | undefined): string | undefined {
+export function ownColumnsIn({ alike }: Pick<Drafted, "alike">, nodes: number | undefined): string | undefined {
   if (alike.length > 1 && alike.length === nodes)
     return `${nodes} nodes, and as many columns of readings: each is read as a node of its own.`;
   const names = new Set(alike.map((name) => name.replace(/\d+/g, "#")));

@@ -1,11 +1,11 @@
 /** How sure a recommendation is, and what would change it, as far as it is known: each a sentence. */
 import { faultSentences } from "../../../reports/faults/words.ts";
 import { count, duration, roundDuration } from "../../../reports/number.ts";
-import { examplesOf } from "../../../reports/protocols/sentences.ts";
-import { listWords, worldsWords } from "../../../reports/protocols/words.ts";
-import { silenceWords } from "../../../reports/verdict/plain.ts";
+import { listWords, seedsWords } from "../../../reports/protocols/words.ts";
+import { savingsOf } from "../../../reports/verdict/savings.ts";
 import { commonFaults } from "../../experiment/common-faults/faults.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
+import { MARGIN } from "../../verdict/need.ts";
 import { attributionOf } from "../../verdict/savings.ts";
 import { silentWords } from "../draft/log-summary.ts";
 import type { Advised } from "./advised.ts";
@@ -31,10 +31,10 @@ export function hintsOf(advised: Advised): readonly string[] {
     ...aboutSelfDischarge(advised),
     ...(advised.broken === undefined ? [] : faultSentences(advised.broken)),
     ...aboutMoreSilence(advised),
-    ...aboutWorlds(advised),
+    ...aboutSeeds(advised),
     ...aboutRelays(advised.question),
     ...aboutDelays(advised.question.readings),
-    ...silenceWords(attributionOf(advised.study), advised),
+    ...aboutFiltering(advised),
     ...aboutParts(advised),
     ...aboutVariations(advised, true),
     ...withoutFaults(advised),
@@ -44,7 +44,7 @@ export function hintsOf(advised: Advised): readonly string[] {
 function aboutEvents({ question: { isWithoutEvents } }: Advised): readonly string[] {
   if (isWithoutEvents === undefined) return [];
   return [
-    "Nothing in the log marks the messages that matter, so what silence would miss is not known, and every message should be sent. Name the column that marks them with --event.",
+    "Nothing in the log marks the messages that matter, so what suppression would miss is not known, and every message should be sent. Name the column that marks them with --event.",
   ];
 }
 
@@ -53,8 +53,16 @@ function aboutSilence({ question: { readings } }: Advised): readonly string[] {
   return silentWords(named).map((words) => `${words}.`);
 }
 
+/** What report by exception gains with one and the same protocol, where that is certain. */
+function aboutFiltering({ study }: Advised): readonly string[] {
+  const gains = attributionOf(study).filter(
+    ({ part, comparison, missedMore }) => part === "silence" && comparison.outcome === "first" && missedMore <= MARGIN,
+  );
+  return savingsOf(study, gains).map(({ sentence }) => sentence);
+}
+
 function aboutExamples({ study }: Advised): readonly string[] {
-  return examplesOf(study) === ""
+  return study.hasExampleAlarms !== true
     ? []
     : ["The alarm limits are examples from the log: what is missed counts only with yours."];
 }
@@ -149,11 +157,11 @@ function aboutParts({ parts, question }: Advised): readonly string[] {
   ];
 }
 
-/** How many sockets it takes. */
+/** How many nodes need mains power. */
 function aboutRelays({ plant, relays, nodes }: Question): readonly string[] {
   if (plant.kind === "batteries" || relays === undefined) return [];
-  if (relays === 0) return ["Each node reaches the gateway itself: none has to relay, so none needs a socket."];
-  return [`Up to ${count(relays)} of ${count(nodes)} nodes have to relay for others: these need a socket.`];
+  if (relays === 0) return ["Each node reaches the gateway itself: none has to relay, so none needs mains power."];
+  return [`Up to ${count(relays)} of ${count(nodes)} nodes have to relay for others: these need mains power.`];
 }
 
 /** @param holds whether to tell where the advice stays the same, or where it does not */
@@ -163,13 +171,13 @@ function aboutVariations({ variations }: Advised, holds: boolean): readonly stri
   return [`${holds ? "The advice also holds" : "Another protocol may be better"} ${listWords(words, "or")}.`];
 }
 
-function aboutWorlds({ finding, missing, tried, answer: { isSettled } }: Advised): readonly string[] {
+function aboutSeeds({ finding, missing, tried, answer: { isSettled } }: Advised): readonly string[] {
   const settings = `${count(tried)} combinations of protocol and settings were tried`;
   if (missing !== undefined) return [`${settings}.`];
-  const worlds = worldsWords(finding.judging.length).replace(/world/, "simulation");
+  const seeds = seedsWords(finding.judging.length);
   return [
     isSettled
-      ? `${settings}, and the best judged in ${worlds}, which differ by chance: such advice is wrong in at most 1 of 20 cases.`
-      : `${settings}. After ${worlds} of the best, which differ by chance, the difference is too small to tell.`,
+      ? `${settings}, and the best compared over ${seeds}, at 95 % confidence.`
+      : `${settings}. After ${seeds}, the best do not differ significantly.`,
   ];
 }

@@ -1,7 +1,7 @@
 /** One question, answered as far as there is time: a first look at many settings, then as many worlds as it takes to be sure. */
-import { basename } from "node:path";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import { verdictOfStudy } from "../../verdict/verdict.ts";
+import { sweepCommand } from "../sweep/header.ts";
 import { thresholdOf } from "./choice.ts";
 import { type LogParts, partsFor } from "./parts.ts";
 import { signOf } from "./plant.ts";
@@ -87,8 +87,9 @@ function firstLook(looked: Searched, question: Question, runs: Rounds): Judged |
   const { unbeatable, study, tried, parts } = looked;
   const chosen = bestOfEach(looked.arms, question);
   if (chosen.length === 0) return undefined;
+  // The scenario that judges continues where the first look ended.
   const first = recommendationIn(
-    { ...study, command: commandFor(study, runs), arms: chosen },
+    { ...study, command: sweepCommand(runs.fileOf("judge")), arms: chosen },
     { question, fixed: {}, isSpent: false },
   );
   const part =
@@ -133,7 +134,7 @@ async function judgedAfter(looked: Searched, { question, runs, hearers }: Asked)
 }
 
 function doneWords(done: number, worlds: number): string {
-  return `${done} of at least ${Math.max(done, worlds)} simulations with different chances are done`;
+  return `${done} of at least ${Math.max(done, worlds)} seeds are done`;
 }
 
 type Chosen = Pick<Arm, "protocol" | "choices">;
@@ -173,12 +174,6 @@ export function partToJudge(question: Question, chosen: readonly Chosen[], sampl
     parts: partsFor(readings, { samples, nodes, within, signUs: signOf(plant, radios) }),
     seed: "1",
   };
-}
-
-/** What an interim page tells people to type: the scenario that judges goes on where the first look ended. */
-function commandFor({ command }: Study, runs: Rounds): string {
-  const [look, judge] = (["look", "judge"] as const).map((stage) => basename(runs.fileOf(stage)));
-  return command.replace(look!, judge!).replace(/ --seeds \d+/u, "");
 }
 
 /** Worlds of which anything is simulated. */

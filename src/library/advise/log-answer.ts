@@ -7,7 +7,6 @@ import { codeIdentity } from "../../bundle/code-identity.ts";
 import type { Wishes } from "../../files/log/wishes.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { draftScenario } from "../draft/draft.ts";
-import { READ_ALL } from "../draft/log-summary.ts";
 import { openLog } from "../open-log.ts";
 import { type AdviceAsked, type Advised, advised } from "./advised.ts";
 import { type Assumed, assumedOf } from "./assumed.ts";
@@ -119,10 +118,9 @@ export interface LogAsked {
 
 /** Drafts a scenario for a log, and tells how the log was understood. @throws {SettingError} where it is none */
 export function readLog({ log, folder, wishes, unit, nodes }: LogAsked, tell: Tell, value = wishes.value): Drafted {
-  const draft = draftScenario(log, openLog(log), { wishes: { ...wishes, value }, unit, folder });
+  const readsAll = (alike: readonly string[]) => ownColumnsIn({ alike }, nodes) !== undefined;
+  const draft = draftScenario(log, openLog(log), { wishes: { ...wishes, value }, unit, folder, readsAll });
   const drafted = draftedWith(draft, pathFrom(folder, log));
-  // Where all columns are going to be read, the note that only one is would be wrong.
-  const isOne = ownColumnsIn(drafted, nodes) === undefined;
-  draft.sentences.filter((sentence) => isOne || !sentence.includes(READ_ALL)).forEach(tell);
+  draft.sentences.forEach(tell);
   return drafted;
 }

@@ -2,8 +2,6 @@
 import { gaugeOf } from "../../../reports/protocols/gauge.ts";
 import type { Summary } from "../../../reports/protocols/summary.ts";
 import { sitesOf } from "../../../reports/study/sites.ts";
-import { toTake } from "../../../reports/verdict/any-will-do.ts";
-import type { Told } from "../../../reports/verdict/told.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { type LoggedAlarm, loggedAlarms } from "../../verdict/alarms.ts";
@@ -12,6 +10,7 @@ import type { Answer } from "../../verdict/claim.ts";
 import { sideOf } from "../../verdict/contest.ts";
 import { verdictOfStudy } from "../../verdict/verdict.ts";
 import { type Choice, thresholdOf } from "./choice.ts";
+import { type Ranking, toTake } from "./equals.ts";
 import type { Question } from "./question.ts";
 
 /** What a protocol is to do. */
@@ -24,7 +23,7 @@ export interface Advice {
   readonly change: number | undefined;
 }
 
-export interface Recommendation extends Told {
+export interface Recommendation extends Ranking {
   readonly study: Study;
   readonly answer: Answer;
   /** How each protocol is to be set. */

@@ -72,7 +72,7 @@ export function adviceTable(advised: Advised, prices?: Prices): readonly (readon
     ["best first", ({ named }) => named.name],
     ["sends", (one) => sentWords(adviceFor(one), question)],
     [radiosWords(question), (one) => adviceFor(one).radio],
-    ["first battery empty after", (one) => amountOf(one, gauge)],
+    ["network lifetime", (one) => amountOf(one, gauge)],
     [`batteries to change, of ${count(nodes)}`, (one) => `${short(changes(one))} a year`],
     ...(prices === undefined
       ? []
@@ -82,13 +82,14 @@ export function adviceTable(advised: Advised, prices?: Prices): readonly (readon
             (one: Summary) => `${short(costOf(changes(one), prices))} ${prices.currency} a year`,
           ] as const,
         ]),
+  ];
+  const ofAlarms: readonly Row[] = [
     ["alarms missed", ({ missed }) => missedWithin(missed)],
-    ["alarms arrive within", delayWords],
+    ["detection delay", delayWords],
   ];
   const shown = tabled(advised);
   const hasAlarms = shown.some(({ missed }) => missed !== undefined);
-  const told = hasAlarms ? rows : rows.filter(([label]) => !label.startsWith("alarms"));
-  return told.map(([label, of]) => [label, ...shown.map(of)]);
+  return [...rows, ...(hasAlarms ? ofAlarms : [])].map(([label, of]) => [label, ...shown.map(of)]);
 }
 
 /**

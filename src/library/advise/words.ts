@@ -1,17 +1,18 @@
 /** What a recommendation says of each protocol: the same words in terminals and on pages. */
-import { count, duration } from "../../../reports/number.ts";
-import { costOf } from "../../../reports/protocols/sentences.ts";
+import { count, duration, roughly } from "../../../reports/number.ts";
+import { amountOf, CONGESTED, costOf, missedOf, STALE_S } from "../../../reports/protocols/sentences.ts";
 import type { Summary } from "../../../reports/protocols/summary.ts";
-import { capital } from "../../../reports/protocols/words.ts";
+import { capital, listWords, shareWords } from "../../../reports/protocols/words.ts";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import { alarmLines } from "../../../reports/verdict/alarm-lines.ts";
-import { anyWillDo, willDoWords } from "../../../reports/verdict/any-will-do.ts";
-import { dependingOn, lifeAssumptions } from "../../../reports/verdict/left-open.ts";
-import { plainAnswer } from "../../../reports/verdict/plain.ts";
-import { costAndMissed } from "../../../reports/verdict/told.ts";
+import { lifeAssumptions, worstCaseWords } from "../../../reports/verdict/left-open.ts";
+import { findingWords } from "../../../reports/verdict/worded.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
-import { spreadOf } from "../../verdict/spread.ts";
+import { sideOf } from "../../verdict/contest.ts";
+import { spreadOf, typicalOf } from "../../verdict/spread.ts";
+import { isSettled } from "../../verdict/verdict.ts";
 import type { Advised } from "./advised.ts";
+import { chosenIn, equalsIn, isAmongEquals, longestAtWorst } from "./equals.ts";
 import { hintsOf } from "./hints.ts";
 import { CLEAR_AFTER, type Judged } from "./judge.ts";
 import type { Question } from "./question.ts";
@@ -42,26 +43,74 @@ export function delayWords({ arm }: Summary): string {
 
 /** Whose radios choose how to listen. */
 export function radiosWords({ plant }: Question): string {
-  return plant.kind === "sockets" ? "nodes without a socket" : "nodes";
+  return plant.kind === "sockets" ? "battery nodes" : "nodes";
 }
 
-/** The answer, with how the protocol is to be set. While it is open, the table tells who is compared. */
+/** The recommended protocol with its settings and results; the table has the others. */
 export function headlineOf(recommendation: Recommendation, question: Question, missing?: string): string {
-  const { best, finding, gauge, study } = recommendation;
-  const { leavesOpen } = study;
-  const how = (one: Summary) => howWords(one, recommendation, question);
-  const [first] = best;
-  if (first === undefined) return `${interim(missing, study)}Nothing is known yet.`;
-  if (finding.outcome === "open" || finding.outcome === "undecided") {
-    const any = anyWillDo({ ...recommendation, leavesOpen, how });
-    if (any !== undefined) return `${interim(missing, study)}So far, ${any}`;
-    const start = finding.outcome === "open" ? "Not yet certain" : "Undecided";
-    return `${interim(missing, study)}${start} which is best. With ${first.label}, ${costAndMissed(first, { gauge, leavesOpen })}.`;
+  const { taken, finding, gauge, study, arms, unable } = recommendation;
+  const start = interim(missing, study);
+  if (taken === undefined) return `${start}Nothing is known yet.`;
+  const results = `${costOf(taken, gauge)}, and ${missedOf(taken)}`;
+  const equals = isAmongEquals(recommendation) ? equalsWords(recommendation, question) : undefined;
+  const summaryOf = (id: string) => arms.find(({ arm }) => arm.id === id)!;
+  const comparison = `${findingWords(finding, ({ id }) => summaryOf(id).label)}.`;
+  const end = warningsOf(taken);
+  if (equals !== undefined) {
+    const choice = isSettled(finding) ? capital(equals) : `So far, ${equals}`;
+    return [`${start}${choice}: ${results}.`, ...laterWords(equalsIn(recommendation)), ...end].join(" ");
   }
-  return `${interim(missing, study)}${plainAnswer({ ...recommendation, leavesOpen, how })}`;
+  if (chosenIn(recommendation).length === 0)
+    return [start + comparison, `With ${taken.label}, ${results}.`, ...end].join(" ");
+  const others = finding.rivals.flatMap(({ arm }) => (arm.id === taken.arm.id ? [] : [summaryOf(arm.id)]));
+  const beside =
+    finding.outcome === "alone" || finding.kind === "batteries"
+      ? [comparison]
+      : others.map(
+          (one) => `With ${one.label} it is ${amountOf(one, gauge)}${unable.has(one) ? `, and ${missedOf(one)}` : ""}.`,
+        );
+  const use = `${start}Use ${taken.label}${howWords(taken, recommendation, question)}: ${results}.`;
+  return [use, ...beside, ...end].join(" ");
 }
 
-/** The same, or a short sentence for a network with sockets for relays and one for a network without them; first, how little it rests on. */
+/** "MQTT and Resonance are equally good, so take MQTT on …"; `undefined` where the best has no equal. */
+function equalsWords(recommendation: Recommendation, question: Question): string | undefined {
+  const equals = equalsIn(recommendation);
+  const [first, ...others] = equals;
+  if (others.length === 0) return undefined;
+  const chosen = chosenIn(recommendation);
+  const inTable = others.filter((one) => chosen.includes(one) || sideOf(one.arm) !== "other");
+  // Nothing outlasts the battery's shelf life, whatever else one might try.
+  const which =
+    first.isAtShelfLife && equals.length === recommendation.best.length
+      ? "all protocols"
+      : listWords([first, ...(inTable.length > 0 ? inTable : others)].map(({ label }) => label));
+  const why = longestAtWorst(equals, recommendation.gauge).size < equals.length ? "; for the worst case," : ", so";
+  return `${which} are equally good${why} take ${first.label}${howWords(first, recommendation, question)}`;
+}
+
+/** Which of the equals report an alarm, or its end, much later than the first. */
+function laterWords([first, ...others]: readonly Summary[]): readonly string[] {
+  const isLate = ({ arm, staleS = 0 }: Summary) =>
+    staleS >= STALE_S || arm.worlds.some((world) => (world?.detectionDelayS?.max ?? 0) >= STALE_S);
+  const late = isLate(first) ? [] : others.filter(isLate).map(({ label }) => label);
+  return late.length === 0 ? [] : [`With ${listWords(late, "or")}, some alarms are raised or cleared much later.`];
+}
+
+/** Below this PDR the headline mentions it. Own choice. */
+const DELIVERED_WELL = 0.9;
+
+/** What speaks against the protocol to take, each a sentence. */
+function warningsOf({ arm, staleS = 0, delivered }: Summary): readonly string[] {
+  const load = typicalOf(arm, ({ channelLoad }) => channelLoad?.max) ?? 0;
+  return [
+    staleS >= STALE_S && `The gateway clears an alarm up to ${roughly(staleS)} after its end.`,
+    delivered < DELIVERED_WELL && `The PDR is only ${shareWords(delivered)}.`,
+    load > CONGESTED && `The channel is congested: its load reaches ${shareWords(Math.min(1, load))}.`,
+  ].filter((one) => one !== false);
+}
+
+/** The same, or a short sentence for a network with mains-powered relays and one for a network without them; first, how little it rests on. */
 export function wholeHeadline(advised: Advised): string {
   return `${littleWords(advised.question)}${headlineForAll(advised)}`;
 }
@@ -72,13 +121,13 @@ function headlineForAll(advised: Advised): string {
   const start = interim(missing, study);
   const choice = choiceWords(advised);
   if (withoutSockets === "unknown")
-    return `${start}With sockets for the relays, ${choice}. What is best without them is not known yet.`;
+    return `${start}With mains-powered relays, ${choice}. The best choice without them is not known yet.`;
   const other = choiceWords(withoutSockets);
-  if (choice === other) return `${start}With sockets for the relays or without, ${choice}.`;
-  return `${start}With sockets for the relays, ${choice}. Without, ${other}.`;
+  if (choice === other) return `${start}With or without mains-powered relays, ${choice}.`;
+  return `${start}With mains-powered relays, ${choice}. Without, ${other}.`;
 }
 
-/** What a short headline leaves out: how the choice is to be set with sockets and without, a sentence each; else nothing. */
+/** What a short headline leaves out: how the choice is to be set with mains-powered relays and without, a sentence each; else nothing. */
 export function settingSentences(advised: Advised): readonly string[] {
   const { withoutSockets } = advised;
   if (withoutSockets === undefined) return [];
@@ -86,7 +135,7 @@ export function settingSentences(advised: Advised): readonly string[] {
   const other = withoutSockets === "unknown" ? undefined : settingWords(withoutSockets);
   if (own === other) return own === undefined ? [] : [`${capital(own)}.`];
   return [
-    ...(own === undefined ? [] : [`With sockets, ${own}.`]),
+    ...(own === undefined ? [] : [`With mains-powered relays, ${own}.`]),
     ...(other === undefined ? [] : [`Without, ${other}.`]),
   ];
 }
@@ -109,22 +158,21 @@ export function littleWords({ readings, isOfTexts }: Question): string {
   return `The log has only ${count(all)} ${all === 1 ? what : `${what}s`}, so take this as a guess. `;
 }
 
-/** "take MQTT-SN: the first battery lasts 5 years": the rest of a sentence. */
+/** "take MQTT-SN: the network lifetime is 5 years": the rest of a sentence. */
 function choiceWords(judged: Judged): string {
   const { best, finding, gauge } = judged;
   const first = best[0]!;
   const cost = costOf(first, gauge);
   if (settingWords(judged) !== undefined) return `take ${first.label}: ${cost}`;
-  if (finding.outcome === "none") return "nothing that was tried does the work";
+  if (finding.outcome === "none") return "no protocol meets the reliability target";
   return `it is not certain which is best; with ${first.label}, ${cost}`;
 }
 
 /** "use MQTT-SN on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min"; `undefined` where nothing is recommended. */
 function settingWords(judged: Judged): string | undefined {
-  const { best, answer, question } = judged;
-  const how = (one: Summary) => howWords(one, judged, question);
-  const chosen = best.find(({ arm }) => answer.recommended.includes(arm.id));
-  return willDoWords({ ...judged, how }) ?? (chosen && `use ${chosen.label}${how(chosen)}`);
+  const { question } = judged;
+  const [chosen] = chosenIn(judged);
+  return equalsWords(judged, question) ?? (chosen && `use ${chosen.label}${howWords(chosen, judged, question)}`);
 }
 
 /** " on Thread or Zigbee nodes, report changes above 0.5 °C and poll every 4 min". */
@@ -144,20 +192,13 @@ export function firstWords({ best, gauge }: Recommendation): string {
 /** What was taken for granted of the nodes, since nobody said it; and of what their batteries have to give. */
 export function assumptionWords(advised: Advised, assumed: readonly string[]): readonly string[] {
   const { leavesOpen = [] } = advised.study;
-  const isSaid = chosenIn(advised).some(({ worstYears }) => worstYears !== undefined);
-  const depending = dependingOn(chosenIn(advised), leavesOpen).replace(", ", "");
-  const ofRanges = advised.withoutSockets === undefined ? undefined : `Battery lives are ranges, ${depending}.`;
-  const ofLives = isSaid ? ofRanges : lifeAssumptions(leavesOpen);
+  const chosen = chosenIn(advised);
+  const range = worstCaseWords(chosen.length > 0 ? chosen : advised.best.slice(0, 1), leavesOpen);
+  const ofLives = range === undefined ? lifeAssumptions(leavesOpen) : `Lifetimes are ${range}.`;
   return [
     ...(assumed.length === 0 ? [] : [`Assumed: ${assumed.join(", ")}.`]),
     ...(ofLives === undefined ? [] : [ofLives]),
   ];
-}
-
-/** Who is recommended, the best first; who comes closest where nobody is. */
-function chosenIn({ best, answer }: Recommendation): readonly Summary[] {
-  const chosen = best.filter(({ arm }) => answer.recommended.includes(arm.id));
-  return chosen.length > 0 ? chosen : best.slice(0, 1);
 }
 
 /** So many alarms a page tells. */
@@ -166,7 +207,6 @@ const ALARMS = 10;
 /** For the page. @param assumed what was taken for granted since nobody said it, each a few words */
 export function pageAdviceOf(advised: Advised, assumed: readonly string[]): StudyAdvice {
   const { answer, alarms, best, taken, question, missing, adviceFor } = advised;
-  const { isSettled } = answer;
   return {
     headline: wholeHeadline(advised),
     sentences: [
@@ -176,15 +216,15 @@ export function pageAdviceOf(advised: Advised, assumed: readonly string[]): Stud
       ...assumptionWords(advised, assumed),
     ],
     confidence: [
-      "The range of alarms missed holds with 95 % for alarms like those of the log; other alarms may go otherwise.",
-      "Battery lives no more than 5 % apart are called equal.",
+      "The range of missed alarms is a 95 % confidence interval, for alarms like those of the log.",
+      "A range of lifetimes is an anytime-valid 95 % interval, unless it begins at the worst case. Lifetimes within 5 % count as equal.",
     ],
     arms: best.map((one) => {
       const advice = adviceFor(one);
       const settings = `sends ${sentWords(advice, question)}, ${radiosWords(question)} ${advice.radio}`;
       return { id: one.arm.id, settings, worlds: one.worlds };
     }),
-    answer: { ...answer, isSettled: isSettled && missing === undefined },
+    answer: { ...answer, isSettled: answer.isSettled && missing === undefined },
     alarms,
     ...(advised.broken && { broken: advised.broken }),
   };

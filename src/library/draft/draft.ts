@@ -17,6 +17,8 @@ const US_PER_S = 1e6;
 
 /** What is known beside the file. */
 export interface DraftOptions {
+  /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */
+  readonly readsAll?: (alike: readonly string[]) => boolean;
   readonly wishes?: Wishes | undefined;
   /** The unit of the readings. */
   readonly unit: string | undefined;
@@ -66,7 +68,8 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   // A log of one sensor that names it is one for all nodes, as if it did not.
   const node = nodes.length > 1 ? columns.node : undefined;
   const lastUs = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0);
-  const summary = summaryOf(settled);
+  const isOneColumn = options.readsAll?.(settled.alikeValues) !== true;
+  const summary = summaryOf(isOneColumn ? settled : { ...settled, alikeValues: [] });
   const facts: LogFacts = {
     fileName,
     path,

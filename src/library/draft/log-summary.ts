@@ -72,12 +72,12 @@ export function summaryOf(settled: Settled, warnings: readonly string[] = []): L
   };
 }
 
-export const READ_ALL = "--value all reads each as a node";
-
 /** That other columns may be further sensors. */
 function aboutColumns({ alikeValues, columns: { value } }: Settled): readonly string[] {
   if (alikeValues.length < 2) return [];
-  return [`only ${value} is read; if ${shortList(alikeValues)} are sensors of their own, ${READ_ALL}`];
+  return [
+    `only ${value} is read; if ${shortList(alikeValues)} are sensors of their own, --value all reads each as a node`,
+  ];
 }
 
 function aboutSilence({ rows: { nodeNames }, recordings: { nodes } }: Settled): readonly string[] {

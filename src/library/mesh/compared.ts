@@ -1,7 +1,7 @@
 /** Two ways to run a mesh, compared world by world, and how such comparisons are told. */
 
 import { short } from "../../../reports/protocols/gauge.ts";
-import { worldsWords } from "../../../reports/protocols/words.ts";
+import { seedsWords } from "../../../reports/protocols/words.ts";
 import type { Arm, Measures } from "../../experiment/sweep/study.ts";
 
 /** Fewer readings more, as a share of all, help nobody: own choice. */
@@ -45,7 +45,7 @@ export function verdictOf({ one, other, isMore }: Compared): -1 | 0 | 1 {
 export function sure(worlds: number): string {
   return worlds === 1
     ? ", in the only world that was simulated: others may differ"
-    : `, in each of ${worldsWords(worlds)}`;
+    : `, in each of ${seedsWords(worlds)}`;
 }
 
 export function unsure({ one, other, isMore }: Compared): string {

@@ -9,7 +9,10 @@ import type { MeshSystem } from "./mesh-plan.ts";
 import { relaysFor } from "./relays.ts";
 
 /** A question of people who own a mesh. */
-export type MeshAnswer = Answered;
+export interface MeshAnswer extends Answered {
+  /** The answer without the flags that it names, for pages; left out where it names none. */
+  readonly pageAnswer?: string;
+}
 
 /** A mesh with names, as those see it who wait for readings. */
 export interface NamedWays extends Ways {

@@ -33,14 +33,11 @@ export function meshPageAdvice(
   const [all, routed] = [CLOCK, ONE_ROUTER].map((name) => own.find(({ protocol }) => protocol === name));
   if (arms.length === 0 || all === undefined) return undefined;
   const start = preset?.name === undefined ? "" : `with the preset ${preset.name}, `;
-  const headline = `${start}${arrivingWords(all, routed, found.router)}${weakWords(arriving)}.${worldsOf(all) === 1 ? " Only one world was simulated: others may differ." : ""}`;
+  const headline = `${start}${arrivingWords(all, routed, found.router)}${weakWords(arriving)}.${worldsOf(all) === 1 ? " Only one seed was simulated: others may differ." : ""}`;
   return {
     headline: isGuess(found) ? `A guess that knows no hills or buildings: ${headline}` : capital(headline),
-    asked: asked.map(({ question, answer, lines }) => ({
-      ...{ question, answer: withoutOptions(answer) },
-      ...(lines && { lines: lines.map(withoutOptions) }),
-    })),
-    sentences: [withoutOptions(takenWords(found))],
+    asked: asked.map(({ pageAnswer, ...one }) => ({ ...one, answer: pageAnswer ?? one.answer })),
+    sentences: [takenWords(found, false)],
     ...{ confidence: [], arms },
   };
 }
@@ -53,11 +50,6 @@ function arrivingWords(all: Arm, routed: Arm | undefined, router: string | undef
     return `${shareWords(share.one)} of all readings arrive if ${router} is a ROUTER, ${shareWords(share.other)} as it is now`;
   const now = compared(all, all, delivered);
   return now === undefined ? "how many readings arrive is not known" : `${shareWords(now.one)} of all readings arrive`;
-}
-
-/** Who reads a page types no options. */
-function withoutOptions(text: string): string {
-  return text.replace(/ \(--\w+ names another\)/gu, "");
 }
 
 /** The protocols of the draft, in words. */

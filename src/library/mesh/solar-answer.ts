@@ -40,11 +40,14 @@ export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>)
   const skies = skiesOver(latitude, battery, isDark);
   const where = `At ${short(Math.abs(latitude))}° ${isSouth ? "south" : "north"}${isDark ? " with clouds as over London" : ""}`;
   const charge = battery.capacity ?? `the kind ${battery.kind}`;
+  const answerWith = (flag: string) =>
+    `${where}, with a battery of ${charge}${flag} that is full on 1 ${isSouth ? "May" : "November"}, it does in each of ${SKIES} winters with these flat panels:`;
   const boards = Map.groupBy(own, (node) => boardNameOf(system, node));
   return [
     {
       question: `Does solar power last through ${isSouth ? "June" : "December"}?`,
-      answer: `${where}, with a battery of ${charge} (--battery names another) that is full on 1 ${isSouth ? "May" : "November"}, it does in each of ${SKIES} winters with these flat panels:`,
+      answer: answerWith(" (--battery names another)"),
+      pageAnswer: answerWith(""),
       lines: [...boards].map(([board, nodes]) => {
         const lifeDays = Math.min(...nodes.map(({ name }) => lives.get(name)!));
         return lineOf(board, nodes.length, { skies, lifeDays, savingA: savingOf(board, system) });

@@ -7,8 +7,8 @@ import type { GatewayReason } from "./mesh-plan.ts";
 const REASONS: { readonly [why in GatewayReason]: string } = {
   asked: "",
   named: "",
-  own: ", whose radio wrote the file (--gateway names another)",
-  middle: ", in the middle (--gateway names another)",
+  own: ", whose radio wrote the file",
+  middle: ", in the middle",
 };
 
 const NO_HILLS = "Hills and buildings are not modelled: neighbour tables would be surer.";
@@ -20,14 +20,16 @@ const BASES: { readonly [basis in LinkBasis]: (links: string, preset: string) =>
   open: () => `Who hears whom is guessed from the distances, as if nothing stood in the way. ${NO_HILLS}`,
 };
 
-export function takenWords({ plan, ways, basis }: AdvisedMesh): string {
+/** @param namesFlags whether to name the flag that chooses another gateway; pages have none */
+export function takenWords({ plan, ways, basis }: AdvisedMesh, namesFlags = true): string {
   const { mesh, system, hasLinks, gateways, why } = plan;
   const links = ways.graph.neighbours.reduce((sum, one) => sum + one.length, 0) / 2;
   const unplaced = hasLinks ? 0 : mesh.nodes.length - plan.nodes.length;
   const preset = system === "meshtastic" ? " at LongFast, the preset of new devices" : "";
   const whose = BASES[basis](`${count(links)} ${links === 1 ? "link is" : "links are"}`, preset);
+  const flag = namesFlags && (why === "own" || why === "middle") ? " (--gateway names another)" : "";
   const left = unplaced === 0 ? "" : ` ${count(unplaced)} without a place ${unplaced === 1 ? "is" : "are"} left out.`;
-  return `${mesh.kind.charAt(0).toUpperCase()}${mesh.kind.slice(1)}, with ${count(mesh.nodes.length)} nodes. Readings arrive at ${listed(gateways)}${REASONS[why]}. ${whose}${left}`;
+  return `${mesh.kind.charAt(0).toUpperCase()}${mesh.kind.slice(1)}, with ${count(mesh.nodes.length)} nodes. Readings arrive at ${listed(gateways)}${REASONS[why]}${flag}. ${whose}${left}`;
 }
 
 /** Of a mesh that has no scenario. */

@@ -94,14 +94,20 @@ function changesIn({ set }: StudyRequest, { files }: StudyPlan["opened"]): Pick<
   return changes.length === 0 ? {} : { set: changes };
 }
 
+const quoted = (text: string): string => (/^[\w./=:,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
+/** The command that sweeps a scenario as it is written, for a shell. */
+export function sweepCommand(file: string): string {
+  return `npx resonance sweep ${quoted(shownPath(file))}`;
+}
+
 /** What repeats a study, for a shell. */
 function commandOf({ file, seed, set, flip }: StudyRequest, seeds: number, { files }: StudyPlan["opened"]): string {
   const absolute = files.map((one) => one.absolute);
-  const quoted = (text: string): string => (/^[\w./=:,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
   const changes = set.flatMap((one) => ["--set", quoted(withShownPaths(one, absolute))]);
   const first = seed === undefined ? [] : ["--seed", quoted(seed)];
   const more = flip ? ["--flip"] : [];
-  return ["npx resonance sweep", quoted(shownPath(file)), ...first, ...changes, "--seeds", seeds, ...more].join(" ");
+  return [sweepCommand(file), ...first, ...changes, "--seeds", seeds, ...more].join(" ");
 }
 
 // Which protocols of a scenario differ in nothing but silence: one sends every reading, the other only changes.

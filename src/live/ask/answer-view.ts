@@ -13,7 +13,7 @@ import {
   matched,
   sureness,
 } from "./course.ts";
-import { changeWords, differenceWords, TOKENS } from "./difference.ts";
+import { changeWords, differenceWords } from "./difference.ts";
 import type { Change } from "./state.ts";
 
 /** What is shown. */
@@ -87,7 +87,7 @@ export function createAnswerView(unlike?: string, onScene?: OnScene): AnswerView
       drawn = [shown, beside, judged];
       const focused = table.contains(document.activeElement) ? document.activeElement?.ariaLabel : undefined;
       const rows = isAwaited ? awaiting(shown) : compared(shown, beside, broken);
-      table.replaceChildren(...tableOf(rows, shown.compared, onScene));
+      table.replaceChildren(...tableOf(rows, shown, onScene));
       if (focused) [...table.querySelectorAll("button")].find(({ ariaLabel }) => ariaLabel === focused)?.focus();
       details.replaceChildren(...detailsOf(judged, former));
     },
@@ -115,9 +115,12 @@ function detailsOf(now: Judged | undefined, before: Judged | undefined): readonl
   ];
 }
 
-/** @param name of what is compared: "battery life" */
-function tableOf(rows: readonly ComparedRow[], name: string, onScene?: OnScene): readonly HTMLElement[] {
-  const hasAlarms = name !== TOKENS;
+function tableOf(
+  rows: readonly ComparedRow[],
+  { compared: name, metric }: Judged,
+  onScene?: OnScene,
+): readonly HTMLElement[] {
+  const hasAlarms = metric !== "speed";
   const titles = [
     "Protocol",
     `${name.slice(0, 1).toUpperCase()}${name.slice(1)}`,

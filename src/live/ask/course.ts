@@ -145,9 +145,9 @@ export type Broken = "passing" | "lasting";
 const S_PER_H = 3600;
 
 /** `undefined` where nothing else breaks than before, or nothing is said of batteries. */
-export function brokenIn(changes: readonly Change[], { compared }: Pick<Judged, "compared">): Broken | undefined {
+export function brokenIn(changes: readonly Change[], { metric }: Pick<Judged, "metric">): Broken | undefined {
   const broken = changes.find(({ isPassing }) => isPassing !== undefined);
-  if (broken === undefined || compared !== "battery life") return undefined;
+  if (broken === undefined || metric !== "life") return undefined;
   return broken.isPassing && changes.length === 1 ? "passing" : "lasting";
 }
 

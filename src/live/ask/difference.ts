@@ -3,9 +3,6 @@ import type { Judged, JudgedRow } from "../messages.ts";
 import { type Broken, lostLife } from "./course.ts";
 import type { Change } from "./state.ts";
 
-/** What is compared where language models write. */
-export const TOKENS = "tokens a second";
-
 /** "Listening every 125 ms instead of 250 ms"; "" where nothing was changed. */
 export function changeWords(changes: readonly Change[]): string {
   const words = changes.map(({ doing, label, before }, i) => {
@@ -36,7 +33,7 @@ export function differenceWords(now: Judged, before: Judged, broken?: Broken): s
   const pair = pairs.find(differs) ?? pairs[0];
   if (pair === undefined) return "what it changes is not known.";
   const who = now.rows.length === 1 ? "" : `with ${pair[0].label}, `;
-  const cost = broken ? [] : [costWords(pair, now.compared)];
+  const cost = broken ? [] : [costWords(pair, now.metric)];
   const lost = broken === "passing" ? [`it costs ${lostLife(...pair, now)} of battery life`] : [];
   return `${who}${[...cost, ...missedWords(pair, broken), ...unheardWords(pair), ...lost].join("; ")}.`;
 }
@@ -46,7 +43,7 @@ type Pair = readonly [now: JudgedRow, before: JudgedRow];
 
 /** Whether alarms are missed, or nodes not heard, that were before. */
 function isHarmed([now, before]: Pair): boolean {
-  return now.missed !== before.missed || now.unheard > before.unheard;
+  return now.alarms?.share !== before.alarms?.share || now.unheard > before.unheard;
 }
 
 function unheardWords([{ unheard }, before]: Pair): readonly string[] {
@@ -62,40 +59,33 @@ function isSameCost([now, before]: Pair): boolean {
   return isAlike(now.firstBatteryDays, before.firstBatteryDays) && isAlike(now.leastDays, before.leastDays);
 }
 
-function costWords(pair: Pair, compared: string): string {
-  const [now, before] = [pair[0].amount, pair[1].amount];
-  const isSame = isSameCost(pair);
-  const amounts = isSame ? now : `${withoutUnit(now, before)} instead of ${before}`;
-  if (compared === TOKENS) return isSame ? `${now} ${TOKENS}, as before` : `${now} ${TOKENS} instead of ${before}`;
-  const words =
-    compared === "battery life"
-      ? `the first battery lasts ${amounts}`
-      : `${compared === "bytes sent" ? "sent are" : "all nodes together draw"} ${amounts}`;
-  return isSame ? `${words}, ${now === before ? "" : "about "}as before` : words;
-}
+const SUBJECTS: { readonly [metric in Judged["metric"]]: string } = {
+  life: "the network lifetime is",
+  energy: "the energy is",
+  power: "the power is",
+  bytes: "the traffic is",
+  speed: "tokens per second are",
+};
 
-/** Tables add in brackets how sure a figure is, and why. */
-function withoutRemark(figure: string): string {
-  return figure.replace(/ \(.*\)$/, "");
+function costWords(pair: Pair, metric: Judged["metric"]): string {
+  const [now, before] = [pair[0].amount, pair[1].amount];
+  const change = isSameCost(pair) ? `, ${now === before ? "" : "about "}as before` : ` instead of ${before}`;
+  return `${SUBJECTS[metric]} ${now}${change}`;
 }
 
 function isAlike(a: number | null, b: number | null): boolean {
   return a !== null && b !== null && Math.abs(a - b) <= MARGIN * Math.max(a, b);
 }
 
-function withoutUnit(here: string, next: string): string {
-  const unit = next.slice(next.lastIndexOf(" "));
-  return here.endsWith(unit) ? here.slice(0, -unit.length) : here;
-}
-
-/** Alarms missed; nothing where that is not known of both. What breaks is the only difference between worlds: that is no chance. */
+/** Missed alarms; nothing where they are not known of both. An injected fault is the only difference, so its effect is no chance. */
 function missedWords(pair: Pair, broken: Broken | undefined): readonly string[] {
-  if (pair.some(({ missedRange }) => missedRange === null)) return [];
-  const [now, before] = pair.map(({ missed }) => withoutRemark(missed)) as [string, string];
-  if (now === before) return [`alarms missed: ${now}, as before`];
-  const [all, allBefore] = [now, before].map((text) => / of [\d,]+/.exec(text)?.[0]);
-  const amounts = `${all === allBefore ? now.replace(all!, "") : now} instead of ${before}`;
-  return [`alarms missed: ${amounts}${!broken && mayBeChance(pair) ? ", which may be chance" : ""}`];
+  const [now, before] = pair.map(({ alarms }) => alarms);
+  if (now === null || before === null) return [];
+  const count = (amount: number) => (amount === 0 ? "none" : amount.toLocaleString("en"));
+  const [own, old] = [now, before].map(({ missed, of }) => `${count(missed)} of ${count(of)}`);
+  if (now.missed === before.missed && now.of === before.of) return [`alarms missed: ${own}, as before`];
+  const chance = !broken && mayBeChance(pair) ? ", which may be chance" : "";
+  return [`alarms missed: ${now.of === before.of ? count(now.missed) : own} instead of ${old}${chance}`];
 }
 
 /** So many worlds differ the same way by chance in 1 of 32 cases: the sign test, from both sides. */

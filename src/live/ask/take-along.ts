@@ -19,7 +19,7 @@ export function createTakeAlong(): TakeAlong {
   const linkButton = copyButton("Copy a link", () => link!);
   const linkNote = make("p", { class: "ask-soft" });
   const digestList = make("pre", { tabindex: "0" });
-  const digestsShown = make("details", {}, make("summary", {}, "Digests of the first world"), digestList);
+  const digestsShown = make("details", {}, make("summary", {}, "Digests of the first seed"), digestList);
   const line = make("pre", { tabindex: "0" }, command);
 
   const showLink = async (shown: State) => {

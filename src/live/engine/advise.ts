@@ -164,7 +164,7 @@ function isWhole({ missing, withoutSockets }: Advised): boolean {
 
 const DOING: { readonly [stage in Stage]: (done: RoundProgress) => string } = {
   look: ({ simulations, of }) => `trying settings, simulation ${simulations} of ${of}`,
-  judge: ({ worlds }) => `making sure by simulations with different chances, ${worlds} done so far`,
+  judge: ({ worlds }) => `confirming with further seeds, ${worlds} done so far`,
   vary: () => "trying what would change the answer",
   break: () => "trying what happens if something breaks",
 };
@@ -177,7 +177,7 @@ function stepsTo(say: (words: string) => void): (stage: Stage, done: RoundProgre
     const now = `${stage} ${done.isAside}`;
     if (now !== last) step++;
     last = now;
-    say(`Step ${step}${done.isAside ? ", without sockets" : ""}: ${DOING[stage](done)}`);
+    say(`Step ${step}${done.isAside ? ", without mains-powered relays" : ""}: ${DOING[stage](done)}`);
   };
 }
 

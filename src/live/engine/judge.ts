@@ -2,18 +2,23 @@
  * Simulates world after world, and judges after each, as a sweep does that runs until it is certain. A rough answer comes first, from the
  * beginning of the first world.
  */
-import type { Gauge } from "../../../reports/protocols/gauge.ts";
-import { amountOf, examplesOf } from "../../../reports/protocols/sentences.ts";
+import { ArmNames } from "../../../reports/protocols/arm-names.ts";
+import { type Gauge, gaugeOf } from "../../../reports/protocols/gauge.ts";
+import { amountOf } from "../../../reports/protocols/sentences.ts";
 import type { Summary } from "../../../reports/protocols/summary.ts";
-import { missedWithin } from "../../../reports/protocols/words.ts";
-import { type StudyView, viewOf } from "../../../reports/study/view.ts";
+import { goneIn, missedWithin } from "../../../reports/protocols/words.ts";
+import { sitesOf } from "../../../reports/study/sites.ts";
+import { worstCaseWords } from "../../../reports/verdict/left-open.ts";
+import { worded } from "../../../reports/verdict/worded.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { buildWorld } from "../../experiment/build/world.ts";
 import { lasting } from "../../experiment/explain/times.ts";
 import { shareInterval } from "../../experiment/statistics/share.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
+import { conclusionOf } from "../../features/compare/conclusion.ts";
 import type { OpenedScenario } from "../../library/scenario-file.ts";
+import { compareStudy } from "../../study/comparison.ts";
 import { missesOf } from "../../verdict/misses.ts";
 import { DAYS_A_YEAR } from "../../verdict/need.ts";
 import { verdictOfStudy } from "../../verdict/verdict.ts";
@@ -119,7 +124,7 @@ function* firstLook({ asked, plan }: Worlds): Generator<Step, Step> {
   const study = look.results.study(seeds);
   if (study.failures.length > 0) return NO_LOOK;
   const judged = judgedOf(study, false, { asked: shorter, seeds });
-  const headline = judged.headline.replace("In this one world, ", "At first sight, ");
+  const headline = `First look: ${judged.headline}`;
   return { kind: "judged", ...judged, worlds: 0, isSettled: false, headline, sentences: [], digests: {} };
 }
 
@@ -159,34 +164,27 @@ class Judging {
 /** @param isSpent whether there will be no more worlds */
 function judgedOf(study: Study, isSpent: boolean, simulated: Simulated): Omit<Judged, "digests"> {
   const verdict = verdictOfStudy(study, { isSpent });
-  const view = viewOf(study, verdict);
-  const best = view.sites[0]?.best ?? [];
+  const gauge = gaugeOf(study);
+  const best = sitesOf(study, verdict, gauge)[0]?.best ?? [];
+  // The page stops as soon as the result is certain, so only anytime-valid intervals hold.
+  const comparison = compareStudy({ ...study, isUntilCertain: true });
+  const conclusion = conclusionOf({ study, comparison, names: new ArmNames(study) });
+  const { circumstances, confidence } = worded(study, verdict);
   return {
     worlds: study.seeds.length,
     durationS: study.durationS - (study.warmupS ?? 0),
     lasts: lasting(study.durationS * US_PER_S),
     isSettled: verdict.isSettled,
-    headline: forPages(view.answer.headline, study),
-    sentences: sentencesOf(view),
-    compared: view.gauge.name,
-    rows: best.map((one) => ({ ...rowOf(one, view.gauge), scene: sceneOf(one, best, simulated) })),
+    headline: [...conclusion, ...(study.hasExampleAlarms === true ? ["The alarm limits are examples."] : [])].join(" "),
+    sentences: [
+      ...circumstances.flatMap(({ headline, remarks }) => [headline, ...remarks]),
+      ...[worstCaseWords(best, study.leavesOpen) ?? []].flat().map((range) => `Lifetimes in the table are ${range}.`),
+      ...confidence,
+    ],
+    compared: gauge.name,
+    metric: gauge.kind,
+    rows: best.map((one) => ({ ...rowOf(one, gauge), scene: sceneOf(one, best, simulated) })),
   };
-}
-
-/** Without the names that settings have in files. */
-function forPages(headline: string, study: Study): string {
-  const examples = examplesOf(study);
-  return examples === "" ? headline : headline.replace(examples, examples.replace(/ \([^)]*\)/, ""));
-}
-
-/** In the order of terminals. */
-function sentencesOf({ answer, savings, confidence }: StudyView): readonly string[] {
-  return [
-    ...answer.sentences,
-    ...answer.places.map(({ label, sentence }) => `${label}: ${sentence}`),
-    ...savings.map(({ sentence }) => sentence),
-    ...confidence,
-  ];
 }
 
 function rowOf(one: Summary, gauge: Gauge): Omit<JudgedRow, "scene"> {
@@ -196,6 +194,7 @@ function rowOf(one: Summary, gauge: Gauge): Omit<JudgedRow, "scene"> {
     protocol: arm.protocol,
     label,
     missed: missedWithin(missed),
+    alarms: missed ? { missed: missed.missed && goneIn(missed).gone, of: missed.alarms, share: missed.share } : null,
     amount: cost === undefined ? "not known" : amountOf(one, gauge),
     leastDays: typicalDays === null ? null : Math.min(typicalDays, (worstYears ?? Infinity) * DAYS_A_YEAR),
     missedRange: rangeOf(missed),

@@ -68,11 +68,8 @@ const TERMS: readonly Term[] = [
   [/\bResonance\b/, "Resonance", "nodes speak only when the meaning of what they measure changes."],
   [/\blisten (?:every|once)\b/, "Listen every …", "how often a radio wakes up to hear whether anybody sends."],
   [/\bpoll every\b/, "Poll every …", "how often a sleeping node asks whether there is a message for it."],
-  [
-    /different chances/,
-    "Different chances",
-    "simulations differ in what happens by chance, such as which messages get lost.",
-  ],
+  [/\bnetwork lifetime\b/, "Network lifetime", "the time until the first battery is empty."],
+  [/\bseeds?\b/, "Seed", "one repetition of a simulation, with its own random losses and timing."],
   [/\bshelf life\b/, "Shelf life", "the age at which a battery is spent, however little it had to give."],
   [
     /\((?:at most )?[\d.]+(?: to [\d.]+)? %\)/,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { viewOf } from "../../../reports/study/view.ts";
 import { recommendationIn } from "../../../src/library/advise/recommendation.ts";
 import { headlineOf, settingSentences, wholeHeadline } from "../../../src/library/advise/words.ts";
+import { recommendedIn } from "../../../src/verdict/answer.ts";
 import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
 import { type MadeArm, studyOf } from "../../verdict/made-study.ts";
 import { logOf, questionFor } from "./made-question.ts";
@@ -37,7 +37,7 @@ function told(protocols: readonly MadeArm[], { mayMiss = 0.01, worlds = 12, isSp
     ...found,
     headline: headlineOf(found, question),
     named: found.best.filter(({ arm }) => found.answer.recommended.includes(arm.id)).map(({ arm }) => arm.protocol),
-    swept: viewOf(study, verdictOfStudy(study, { isSpent })).answer.headline,
+    swept: recommendedIn(verdictOfStudy(study, { isSpent }).circumstances[0]).map(({ protocol }) => protocol),
   };
 }
 
@@ -45,58 +45,45 @@ describe("the advice", () => {
   const quiet = made("resonance", { years: 8, missed: 4 });
   const attentive = made("mqtt-sn", { years: 5 });
 
-  it("says what to do", () => {
-    expect(told([made("resonance", { years: 4 }), attentive]).headline).toMatch(
-      /^Use MQTT-SN on IEEE 802.15.4 nodes[^,]*, report changes above 0\.5 °C and listen once a second: the first battery lasts 5 years, and none of .* With Resonance, it lasts 4 years\.$/,
-    );
-    expect(told([made("mqtt", { years: 5 }), made("resonance", { years: 4 })]).headline).toMatch(
-      /^Use MQTT on IEEE [^,]*, report every reading and listen/,
-    );
-  });
-
-  it("tells lives from their worst case on", () => {
-    const other = made("resonance", { years: 4, worstYears: 0.5 });
-    expect(told([other, made("mqtt-sn", { years: 5, worstYears: 0.75 })]).headline).toMatch(
-      /: the first battery lasts 9 months to 5 years, depending on the cell\. None of .* With Resonance, it lasts 6 months to 4 years\.$/,
-    );
+  it("recommends the longest lifetime, with its settings", () => {
+    const { named, taken, adviceFor } = told([made("resonance", { years: 4 }), attentive]);
+    expect([named, adviceFor(taken)]).toEqual([
+      ["mqtt-sn"],
+      { radio: "listen once a second", further: [], change: 0.5 },
+    ]);
   });
 
   it("may miss as many alarms as was allowed, and no more", () => {
-    expect(told([quiet, attentive]).headline).toMatch(
-      /^Use MQTT-SN on .* With Resonance, 3 to 5.3 % of 1,200 alarms are missed/,
-    );
-    expect(told([quiet, attentive], { mayMiss: 0.05 }).headline).toMatch(
-      /^Use Resonance on .*: the first battery lasts 8/,
-    );
+    expect(told([quiet, attentive]).named).toEqual(["mqtt-sn"]);
+    expect(told([quiet, attentive], { mayMiss: 0.05 }).named).toEqual(["resonance"]);
   });
 
-  it("says that several make no difference, and how one of them is to be set", () => {
-    const { headline, named } = told([made("deadband", { years: 5.1 }), made("resonance", { years: 5 }), attentive]);
-    expect(named.toSorted()).toEqual(["deadband", "mqtt-sn", "resonance"]);
-    expect(headline).toMatch(
-      /^MQTT-SN, Resonance or [^:]* will do, so take MQTT-SN on [^,]*, report changes above [^:]* and listen once a second: the first battery lasts 5/,
-    );
+  const equals = [made("deadband", { years: 5.1 }), made("resonance", { years: 5 }), attentive];
+  const atWorst = [made("mqtt", { years: 5, worstYears: 1 }), made("resonance", { years: 5, worstYears: 2 })];
+
+  it("takes of equals the best known, unless another has a longer worst-case lifetime", () => {
+    const { named, taken } = told(equals);
+    expect([named.toSorted(), taken.arm.protocol]).toEqual([["deadband", "mqtt-sn", "resonance"], "mqtt-sn"]);
+    expect(told(atWorst).taken!.arm.protocol).toBe("resonance");
   });
 
-  it("takes the one whose batteries last longest at worst, of those that typically last alike", () => {
-    const lives = [made("mqtt", { years: 5, worstYears: 1 }), made("resonance", { years: 5, worstYears: 2 })];
-    expect(told(lives).headline).toMatch(
-      /will do, and with Resonance batteries last longest in poor conditions: take it on .*: the first battery lasts 2 to 5 years/,
-    );
-    expect(told(lives).taken!.arm.protocol).toBe("resonance");
+  const early = () => told([made("resonance", { years: 8 }), attentive], { worlds: 3, isSpent: false });
+
+  it("recommends nothing until enough seeds agree", () => {
+    expect(early().answer).toMatchObject({ isSettled: false, recommended: [] });
   });
 
-  it("says who tells of alarms late where batteries last alike", () => {
-    const { headline } = told([made("mqtt", { years: 5.1 }), made("resonance", { years: 5, slowestS: 21_600 })]);
-    expect(headline).toMatch(
-      /^MQTT or Resonance will do, so take MQTT on .* MQTT tells sooner than Resonance that an alarm begins\.$/,
-    );
-  });
-
-  it("names nobody until enough worlds agree", () => {
-    const { answer, headline } = told([made("resonance", { years: 8 }), attentive], { worlds: 3, isSpent: false });
-    expect([answer.isSettled, answer.recommended]).toEqual([false, []]);
-    expect(headline).toMatch(/^Not yet certain/);
+  it("has the wording of its golden file", async () => {
+    const cases = [
+      told([made("resonance", { years: 4, worstYears: 0.5 }), made("mqtt-sn", { years: 5, worstYears: 0.75 })]),
+      told([quiet, attentive]),
+      told([quiet, made("mqtt-sn", { years: 5, missed: 9 })]),
+      told(equals),
+      told(atWorst),
+      told([made("mqtt", { years: 5.1 }), made("resonance", { years: 5, slowestS: 21_600 })]),
+      early(),
+    ];
+    await expect(cases.map(({ headline }) => `${headline}\n`).join("")).toMatchFileSnapshot("golden/headlines.txt");
   });
 });
 
@@ -111,19 +98,19 @@ describe("the advice with sockets for relays and without", () => {
   it("is a short sentence for each", () => {
     const without = told([made("resonance", { years: 2 }), made("mqtt-sn", { years: 1 })]);
     expect(said(judged(without))).toMatch(
-      /^With sockets for the relays, take MQTT-SN: the first battery lasts 5 years\. Without, take Resonance: .* 2 years\.$/,
+      /^With mains-powered relays, take MQTT-SN: .* 5 years\. Without, take Resonance: .* 2 years\.$/,
     );
     expect(said(judged(without)).length).toBeLessThan(300);
     expect(set(judged(without))).toEqual([
-      expect.stringMatching(/^With sockets, use MQTT-SN on .* above 0\.5 °C and [^:]*\.$/),
+      expect.stringMatching(/^With mains-powered relays, use MQTT-SN on .* above 0\.5 °C and [^:]*\.$/),
       expect.stringMatching(/^Without, use Resonance on /),
     ]);
   });
 
   it("is one sentence where that makes no difference, and says what is not known", () => {
-    expect(said(judged(with_))).toMatch(/^With sockets for the relays or without, take MQTT-SN: [^.]*\.$/);
+    expect(said(judged(with_))).toMatch(/^With or without mains-powered relays, take MQTT-SN: [^.]*\.$/);
     expect(set(judged(with_))).toEqual([expect.stringMatching(/^Use MQTT-SN on .* above 0\.5 °C /)]);
-    expect(said("unknown")).toMatch(/ What is best without them is not known yet\.$/);
+    expect(said("unknown")).toMatch(/ without them is not known yet\.$/);
   });
 });
 
@@ -136,9 +123,6 @@ describe("a sweep of the same results", () => {
     ["fewer batteries in all", { years: 5, halfYears: 7 }],
   ])("recommends the same with %s", (_, lives) => {
     const { named, swept } = told([made("resonance", lives), made("mqtt-deadband", { years: 5 })]);
-    const names = { resonance: "Resonance", "mqtt-deadband": "MQTT with deadband" };
-    if (named.length === 1) expect(swept).toMatch(new RegExp(`^Use ${names[named[0]!]}:`));
-    else
-      expect(swept).toMatch(/^(Resonance or MQTT with deadband|MQTT with deadband or Resonance) makes no difference/);
+    expect(swept.toSorted()).toEqual(named.toSorted());
   });
 });

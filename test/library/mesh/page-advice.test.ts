@@ -26,10 +26,12 @@ describe("the page of a mesh", () => {
 
   it("warns first that a guess knows no hills, and names no options", () => {
     const study = { arms: [arm("by-the-clock", [0.9])] };
-    const asked = [{ question: "And the sun?", answer: "With 3 Ah (--battery names another), yes." }];
+    const asked = [
+      { question: "And the sun?", answer: "With 3 Ah (--battery names another), yes.", pageAnswer: "With 3 Ah, yes." },
+    ];
     const advice = meshPageAdvice(found("town"), study, { asked, arriving: new Map() });
     expect(advice.headline).toBe(
-      "A guess that knows no hills or buildings: 90 % of all readings arrive. Only one world was simulated: others may differ.",
+      "A guess that knows no hills or buildings: 90 % of all readings arrive. Only one seed was simulated: others may differ.",
     );
     expect(advice.sentences.join()).toContain("Hills and buildings are not modelled");
     expect(advice.sentences.join()).not.toContain("--");

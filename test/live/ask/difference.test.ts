@@ -3,12 +3,13 @@ import { changeWords, differenceWords } from "../../../src/live/ask/difference.t
 import { madeUpJudged } from "./made-up.ts";
 
 const { rows, ...rest } = madeUpJudged({ scenario: "" }, 1);
+const alarms = (missed: number) => ({ missed, of: 93, share: missed / 93 });
 const row = {
   ...rows[0]!,
   amount: "3.3 years",
   leastDays: 1205,
   firstBatteryDays: 1205,
-  missed: "1 of 93 (1.1 %)",
+  alarms: alarms(1),
   missedRange: [0, 0.06],
   missedIn: [1, 1, 1, 1, 1, 1],
 };
@@ -29,26 +30,26 @@ describe("what a change changes", () => {
   });
 
   test("is told in years and alarms, chance by its name", () => {
-    const now = { amount: "2.1 years", firstBatteryDays: 767, missed: "none of 93", missedRange: [0, 0.04] };
+    const now = { amount: "2.1 years", firstBatteryDays: 767, alarms: alarms(0), missedRange: [0, 0.04] };
     expect(differenceWords(judged(now), judged({}))).toBe(
-      "the first battery lasts 2.1 instead of 3.3 years; alarms missed: none instead of 1 of 93, which may be chance.",
+      "the network lifetime is 2.1 years instead of 3.3 years; alarms missed: none instead of 1 of 93, which may be chance.",
     );
-    const many = { missed: "40 of 93 (43 %)", missedRange: [0.33, 0.53] };
+    const many = { alarms: alarms(40), missedRange: [0.33, 0.53] };
     expect(differenceWords(judged(many), judged({}))).toBe(
-      "the first battery lasts 3.3 years, as before; alarms missed: 40 instead of 1 of 93.",
+      "the network lifetime is 3.3 years, as before; alarms missed: 40 instead of 1 of 93.",
     );
   });
 
   test("calls nothing chance that each of many worlds shows", () => {
-    const now = { missed: "7 of 93 (7 %)", missedRange: [0.02, 0.13], missedIn: [7, 7, 7, 7, 7, 7] };
+    const now = { alarms: alarms(7), missedRange: [0.02, 0.13], missedIn: [7, 7, 7, 7, 7, 7] };
     expect(differenceWords(judged(now), judged({}))).toMatch(/7 instead of 1 of 93\.$/);
     const few = { ...now, missedIn: [7, 7, 7, 7, 7, 1] };
     expect(differenceWords(judged(few), judged({}))).toMatch(/which may be chance\.$/);
   });
 
   test("calls equal what is no more than a twentieth apart, and leaves out what is not known", () => {
-    const now = { amount: "3.4 years", firstBatteryDays: 1240, missed: "not known", missedRange: null };
-    expect(differenceWords(judged(now), judged({}))).toBe("the first battery lasts 3.4 years, about as before.");
+    const now = { amount: "3.4 years", firstBatteryDays: 1240, alarms: null, missedRange: null };
+    expect(differenceWords(judged(now), judged({}))).toBe("the network lifetime is 3.4 years, about as before.");
   });
 
   test("is not called equal where only the best case is", () => {
@@ -56,11 +57,11 @@ describe("what a change changes", () => {
       { amount: "3.7 to 10 years", firstBatteryDays: 3653, leastDays: 1351 },
       { amount: "4.6 to 10 years", firstBatteryDays: 3653, leastDays: 1680 },
     ];
-    expect(differenceWords(judged(now), judged(before))).toMatch(/lasts 3.7 to 10 instead of 4.6 to 10 years;/);
+    expect(differenceWords(judged(now), judged(before))).toMatch(/is 3.7 to 10 years instead of 4.6 to 10 years;/);
   });
 
   test("is what a passing fault costs, not a shorter life", () => {
-    const now = { amount: "2.1 years", energyJ: 1.25, missed: "2 of 93 (2 %)" };
+    const now = { amount: "2.1 years", energyJ: 1.25, alarms: alarms(2) };
     expect(differenceWords(judged(now), judged({}), "passing")).toBe(
       "alarms missed: 2 instead of 1 of 93; it costs 6 h of battery life.",
     );
@@ -71,18 +72,18 @@ describe("what a change changes", () => {
   });
 
   test("is told of bytes where links cost no energy, and of the best protocol that it changes", () => {
-    const bytes = { compared: "bytes sent" };
-    const old = { amount: "30 kB", firstBatteryDays: null, missedRange: null };
+    const bytes = { metric: "bytes" };
+    const old = { amount: "30 kB", firstBatteryDays: null, alarms: null, missedRange: null };
     const now = { ...old, amount: "56 kB" };
-    expect(differenceWords(judged(now, bytes), judged(old, bytes))).toBe("sent are 56 instead of 30 kB.");
-    const worse = { ...row, protocol: "other", label: "Other", missed: "80 of 93 (86 %)", missedRange: [0.77, 0.92] };
+    expect(differenceWords(judged(now, bytes), judged(old, bytes))).toBe("the traffic is 56 kB instead of 30 kB.");
+    const worse = { ...row, protocol: "other", label: "Other", alarms: alarms(80), missedRange: [0.77, 0.92] };
     const other = { ...row, protocol: "other", label: "Other" };
     expect(differenceWords(judged({}, { rows: [row, worse] }), judged({}, { rows: [row, other] }))).toMatch(
-      /^with Other, the first battery lasts 3.3 years, as before; alarms missed: 80 instead of 1 of 93\.$/,
+      /^with Other, the network lifetime is 3.3 years, as before; alarms missed: 80 instead of 1 of 93\.$/,
     );
     const two = { rows: [{ ...row, protocol: "other" }, row] };
     expect(differenceWords(judged({}, two), judged({}))).toMatch(
-      /^with CoAP, the first battery lasts 3.3 years, as before/,
+      /^with CoAP, the network lifetime is 3.3 years, as before/,
     );
   });
 });

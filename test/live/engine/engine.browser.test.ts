@@ -2,8 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { viewOf } from "../../../reports/study/view.ts";
-import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
+import { comparisonAnswer } from "../../../src/features/compare/answer.ts";
 import { called } from "../../cli/call.ts";
 import { chromiumPath } from "../../reports/page/browser.ts";
 import { fileOfShipped, runShipped } from "../../support/scenarios.ts";
@@ -45,7 +44,8 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
     const set = ["duration=20 min"];
     const words = ["run", fileOfShipped("machine-temperature"), "--set", set[0], "--json"];
     const { stdout } = await called(...words);
-    expect(await engine.run(askedOfShipped("machine-temperature", set))).toEqual(JSON.parse(stdout));
+    const { comparison: _, ...result } = JSON.parse(stdout);
+    expect(await engine.run(askedOfShipped("machine-temperature", set))).toEqual(result);
   });
 
   const set = ["duration=2 min", "nodes.count=5"];
@@ -59,7 +59,7 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
     const words = ["sweep", fileOfShipped("line-of-ten"), ...set.flatMap((one) => ["--set", one])];
     const { stdout } = await called(...words, "--seeds", String(worlds), "--out", folder, "--json");
     const { study } = JSON.parse(stdout);
-    expect(viewOf(study, verdictOfStudy(study)).answer.headline).toBe(headline);
+    expect(comparisonAnswer({ ...study, isUntilCertain: true }).headline.join(" ")).toBe(headline);
   });
 
   it("stop when they are told to, and go on with the next request", async () => {

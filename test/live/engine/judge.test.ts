@@ -20,12 +20,12 @@ test("a rough answer comes first, and what was simulated is not simulated again"
   const answers = answersIn([], 2);
   const judged = answers.filter(({ kind }) => kind === "judged");
   expect(judged).toMatchObject([
-    { worlds: 0, isSettled: false, headline: expect.stringMatching(/^At first sight, /), digests: {} },
+    { worlds: 0, isSettled: false, headline: expect.stringMatching(/^First look: /), digests: {} },
     { worlds: 1, digests: { deadband: expect.any(String) } },
     { worlds: 2 },
   ]);
   // Of names in files, pages have none.
-  expect(judged.at(-1)).toMatchObject({ headline: expect.stringMatching(/counts only with your own\.$/) });
+  expect(judged.at(-1)).toMatchObject({ headline: expect.stringMatching(/limits are examples\.$/) });
 
   const again = answersIn([], 2).filter(({ kind }) => kind === "judged");
   expect(again).toEqual(judged.slice(1));

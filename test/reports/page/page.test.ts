@@ -4,7 +4,6 @@ import { describe, expect, it } from "vitest";
 import { embeddedJson, escaped, html, tight } from "../../../reports/page/html.ts";
 import { PAGE_SCRIPTS } from "../../../reports/page/scripts.ts";
 import { STYLE } from "../../../reports/page/style.ts";
-import { verdictOf } from "../../../reports/verdict/run.ts";
 import { runAnswer } from "../../../src/features/compare/answer.ts";
 import { pageCharts, pageResult, provenance, samplePage } from "./sample-page.ts";
 
@@ -16,11 +15,8 @@ const markupOf = (text: string) => text.replace(/<script[\s\S]*?<\/script>/g, ""
 
 describe("the page", () => {
   it("begins with the verdict, and holds what a run gives", () => {
-    const { reasons } = verdictOf(pageResult);
     const headline = runAnswer(pageResult).headline.join(" ");
     expect(markupOf(page)).toContain(escaped(tight(headline)));
-    for (const reason of reasons)
-      expect(markupOf(page)).toContain(escaped(tight(reason.split(": ").slice(1).join(": "))));
     for (const { digest } of Object.values(pageResult.protocols)) expect(page).toContain(digest);
     for (const assumption of pageResult.assumptions) expect(page).toContain(escaped(tight(assumption)));
     for (const warning of pageResult.warnings) expect(page).toContain(escaped(tight(warning)));

@@ -38,7 +38,7 @@ const viewIn = (study: Study) => viewOf(study, verdictOfStudy(study));
 
 describe("when silence pays", () => {
   it("is told by sampling interval, in the words of the map", () => {
-    const { answer, silence } = viewIn(studyOf(PAYING));
+    const { silence } = viewIn(studyOf(PAYING));
     expect(silence!.map.cells.map(({ across, effect }) => [across, effect])).toEqual([
       [0, "pays"],
       [0, "pays"],
@@ -47,15 +47,12 @@ describe("when silence pays", () => {
       [2, "same"],
       [2, "same"],
     ]);
-    expect(answer.headline).toBe(
-      "Reporting only changes pays in 4 of 6 cases: the first battery lasts up to 2.5 times as long, 5 instead of 2 years (sampling interval 10 s, polling interval 5 s). Any will do where the sampling interval is 10 min.",
-    );
-    expect(answer.sentences).toEqual(["All 3 worlds agree on each cell."]);
-    expect(sweepText(studyOf(PAYING))).toContain("Any will do where");
+    expect(silence!.words.headline).toMatch(/4 of 6 .* 2\.5, from 2 years to 5 years .* sampling interval is 10 min/);
+    expect(sweepText(studyOf(PAYING))).toContain("4 of 6");
   });
 
-  it("is never, where nothing lasts longer: any will do", () => {
-    expect(viewIn(studyOf(() => 2.05)).answer.headline).toContain("any will do");
+  it("is never, where nothing lasts longer", () => {
+    expect(viewIn(studyOf(() => 2.05)).silence!.map.cells.every(({ effect }) => effect === "same")).toBe(true);
     // What nobody lives to see is no gain.
     const long = studyOf(() => 30);
     const change = (life: number) => ({ firstDead: 365.25 * life, tenthDead: 0, median: 0, projected: true });
@@ -66,24 +63,19 @@ describe("when silence pays", () => {
         lifeDays: { ...world!.lifeDays!, ...change(arm.protocol === "all" ? 12 : 30) },
       })),
     }));
-    expect(viewIn({ ...long, arms }).answer.headline).toContain("any will do");
+    expect(viewIn({ ...long, arms }).silence!.map.cells.every(({ effect }) => effect === "same")).toBe(true);
   });
 
   it("says where worlds differ, and that a single one proves little", () => {
-    const { answer, silence } = viewIn(studyOf((sampling, world) => (sampling === "10 s" && world === 0 ? 2 : 3)));
+    const { silence } = viewIn(studyOf((sampling, world) => (sampling === "10 s" && world === 0 ? 2 : 3)));
     expect(silence!.map.cells.filter(({ isAgreed }) => !isAgreed)).toHaveLength(2);
-    expect(answer.sentences).toEqual([
-      "In 2 of 6 cells the 3 worlds differ on whether it pays: these have a question mark.",
-    ]);
-    expect(viewIn(studyOf(PAYING, 1)).answer.sentences).toEqual([
-      "One world was simulated: another seed may turn cells.",
-    ]);
+    expect(silence!.words.sentences).toEqual([expect.stringContaining("2 of 6")]);
+    expect(viewIn(studyOf(PAYING, 1)).silence!.words.sentences).toEqual([expect.stringMatching(/^One seed/)]);
   });
 
   it("praises no battery that lasts because alarms are missed", () => {
-    const { answer, silence } = viewIn(studyOf(PAYING, 3, 50));
+    const { silence } = viewIn(studyOf(PAYING, 3, 50));
     expect(silence!.map.cells.every(({ failing }) => failing?.isQuiet)).toBe(true);
-    expect(answer.headline).toBe("Nothing tells here when silence pays.");
   });
 
   it("is no question where protocols differ in more, or other settings were varied", () => {

@@ -18,7 +18,7 @@ it("tells when and where an alarm was, by the log's own clock, and what became o
     "Alarm 2026-01-06 01:10, 6 h long: missed.",
   ]);
   const late = alarm("M1", "2026-06-06T00:10:00Z", { staleS: 17 * 3600 });
-  expect(alarmLines([late], 4, clock)[0]).toMatch(/, believed in for 17 h after its end\.$/);
+  expect(alarmLines([late], 4, clock)[0]).toMatch(/, cleared 17 h after its end\.$/);
 });
 
 it("tells the missed alarms first, then the slowest, and counts the others", () => {

@@ -25,12 +25,13 @@ const arms: readonly MadeArm[] = [
 
 describe("what each difference saves", () => {
   it("compares pairs that differ in one thing, with intervals", () => {
-    expect(savingsOf(studyOf(arms, 12))).toEqual([
-      expect.stringMatching(/^Silence: MQTT with deadband needs 49[.\d]* to 5[.\d]+ % less energy than MQTT/),
-      expect.stringMatching(/^Form of the messages: MQTT \(short\) needs \d+ to 1\d % less energy than MQTT/),
-      expect.stringMatching(/^Datagrams in place of MQTT over TCP: .* needs (19|20) to 2\d % less energy/),
+    const parts = attributionOf(studyOf(arms, 12));
+    expect(parts.map(({ part, comparison }) => [part, comparison.outcome, Math.exp(comparison.mean)])).toEqual([
+      ["silence", "first", expect.closeTo(0.5)],
+      ["form", "first", expect.closeTo(0.9)],
+      ["transport", "first", expect.closeTo(0.8)],
     ]);
-    expect(savingsOf(studyOf(arms, 2))[0]).toContain("which may be chance");
+    expect(attributionOf(studyOf(arms, 2))[0].comparison.outcome).toBe("open");
   });
 
   it("calls no saving fair that was paid with missed alarms", () => {
@@ -38,7 +39,7 @@ describe("what each difference saves", () => {
     expect(attributionOf(studyOf(arms, 12)).map(({ missedMore }) => missedMore)).toEqual([0, 0, 0]);
     const [silence] = attributionOf(studyOf(deaf, 12));
     expect(silence).toMatchObject({ part: "silence", missedMore: 0.3 });
-    expect(savingsOf(studyOf(deaf, 12))[0]).toContain("missed 30 % more of the alarms");
+    expect(savingsOf(studyOf(deaf, 12))[0]).toContain("30 % more");
   });
 
   it("takes of several settings the best that misses as few, chosen in other worlds", () => {

@@ -25,17 +25,8 @@ const NOT_THEIRS = /alarm|missed|batter|bytes|arrive|deliver/i;
 describe("what is said of language models", () => {
   it("is how fast each writes, the fastest first, and nothing of alarms, bytes or batteries", () => {
     const result = resultOf({ pipeline: writer(14.2), alone: writer(23.4) });
-    expect(all(result)).toMatch(/^Alone writes 23 tokens a second; pipeline: 14\.\n/);
     expect(renderInShort(result)).toMatch(/alone +23\.4 /);
     expect(all(result)).not.toMatch(NOT_THEIRS);
-  });
-
-  it("names those that write nothing", () => {
-    const [some, none] = [{ alone: writer(0.5), pis: writer(null) }, { pis: writer(null) }];
-    expect(all(resultOf(some))).toContain(
-      "Alone writes 0.5 tokens a second. With pis, no answer gets beyond its first token in the time simulated: set a longer duration.",
-    );
-    expect(all(resultOf(none))).toMatch(/^No answer gets beyond its first token .*: set a longer duration/);
   });
 
   it("calls them as people do, and shows only what tells something", () => {

@@ -15,7 +15,7 @@ export interface Change {
   readonly axis: Choice;
   /** "on Heltec V3 boards". */
   readonly words: string;
-  /** What the radio needs then, and did not before: ", if nodes that relay have sockets". */
+  /** What the radio needs then, and did not before: ", if relays are mains-powered". */
   readonly proviso?: string;
 }
 
@@ -61,8 +61,7 @@ export function changesOf(way: KnownWay, { world, plant }: Question, fixed: Para
             isOfAll: true,
             axis: { path: "nodes.placement.spacing", values: [spacing, twice] },
             words: `with nodes ${twice} apart`,
-            ...(way.devices === undefined &&
-              plant.kind === "direct" && { proviso: ", if nodes that relay have sockets" }),
+            ...(way.devices === undefined && plant.kind === "direct" && { proviso: ", if relays are mains-powered" }),
           },
         ]),
   ];

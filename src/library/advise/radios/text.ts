@@ -4,7 +4,7 @@ import { glossaryOf } from "../../../../reports/protocols/names.ts";
 import { amountOf } from "../../../../reports/protocols/sentences.ts";
 import { capital, listWords, missedWithin } from "../../../../reports/protocols/words.ts";
 import { alignedLines, proseLines } from "../../../../reports/text.ts";
-import { dependingOn } from "../../../../reports/verdict/left-open.ts";
+import { worstCaseWords } from "../../../../reports/verdict/left-open.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { LIFE_TOLD_MAX, MARGIN } from "../../../verdict/need.ts";
 import { quoted } from "../../command.ts";
@@ -26,7 +26,7 @@ export interface ComparedOptions {
 export function comparedText(compared: Compared, { assumed, program }: ComparedOptions): string {
   const { ways, leftOut } = compared;
   const [first] = ways;
-  const open = first === undefined ? "" : dependingOn([first.one], first.told.study.leavesOpen ?? []);
+  const range = first && worstCaseWords([first.one], first.told.study.leavesOpen);
   const notes = [
     ...turnWords(compared),
     ...leftOutWords(leftOut),
@@ -36,7 +36,7 @@ export function comparedText(compared: Compared, { assumed, program }: ComparedO
     ...relayWords(ways),
     ...priceWords(ways),
     ...basisWords(ways),
-    ...(open === "" ? [] : [`Battery lives are ranges${open}.`]),
+    ...(range === undefined ? [] : [`Lifetimes are ${range}.`]),
     ...(assumed.length === 0 ? [] : [`Assumed: ${assumed.join(", ")}.`]),
   ];
   const lines = [
@@ -60,19 +60,19 @@ function commandWords({ way, scenario }: TriedWay, program: string): readonly st
   ];
 }
 
-/** "Over ESP-NOW the first battery lasts 2.6 to 5.9 years, over Wi-Fi 57 to 107 days: take ESP-NOW." */
+/** "Over ESP-NOW the network lifetime is 2.6 to 5.9 years, over Wi-Fi 57 to 107 days: take ESP-NOW." */
 export function comparedHeadline({ ways, taken }: Compared): string {
   if (ways.length === 0) return "Nothing is known yet: there was no time to simulate anything.";
   const lives = ways.map(({ way, one, told }, place) => {
-    const words = place === 0 ? "the first battery lasts " : "";
+    const words = place === 0 ? "the network lifetime is " : "";
     return `over ${way.name} ${words}${amountOf(one, told.gauge)}`;
   });
   const failing = ways.filter(({ life }) => !life.doesWork).map(({ way }) => way.name);
   const but = failing.length === 0 ? "" : ` Too much is missed over ${listWords(failing)}.`;
-  if (taken.length === 0) return `${capital(lives.join(", "))}.${but} Nothing that was tried does the work.`;
+  if (taken.length === 0) return `${capital(lives.join(", "))}.${but} No radio meets the reliability target.`;
   const [first, second] = ways as readonly [TriedWay, TriedWay | undefined];
   const isClose = taken.length === 1 && second?.life.doesWork && second.life.years > 0.95 * first.life.years;
-  const equal = `. Their lives differ by ${100 * MARGIN} % at most, which is within the noise: let price and reach decide`;
+  const equal = `. Their lifetimes differ by ${100 * MARGIN} % at most, which is within the noise: let price and reach decide`;
   const why = taken.length > 1 ? equal : isClose ? ", which lasts longest in poor conditions" : "";
   return `${capital(lives.join(", "))}: take ${listWords(
     taken.map(({ way }) => way.name),
@@ -111,7 +111,7 @@ function turnWords({ ways, taken, turns }: Compared): readonly string[] {
 function relayWords(ways: readonly TriedWay[]): readonly string[] {
   return ways.flatMap(({ way, question: { relays, nodes, plant } }) => {
     if (relays === undefined || relays === 0) return [];
-    const how = plant.kind === "batteries" ? "on their batteries" : "which need a socket";
+    const how = plant.kind === "batteries" ? "on their batteries" : "which need mains power";
     return [`Over ${way.name} up to ${count(relays)} of ${count(nodes)} nodes have to relay for others, ${how}.`];
   });
 }
@@ -134,9 +134,9 @@ function basisWords(ways: readonly TriedWay[]): readonly string[] {
     ? ` They are cut off at ${LIFE_TOLD_MAX} years; where several get there, the lower end decides.`
     : "";
   return [
-    `Lives are projected from at least ${played} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
+    `Lifetimes are projected from at least ${played} of the log, with each radio’s best protocol, no faults and no other network on the air.${cut}`,
     ...alarmWords(ways),
-    "Reach is computed for one link from the assumed path loss. Lives and alarms were not simulated at that distance.",
+    "Reach is computed for one link from the assumed path loss. Lifetimes and alarms were not simulated at that distance.",
   ];
 }
 
@@ -167,7 +167,7 @@ type Column = readonly [heading: string, of: (one: TriedWay) => string];
 const RESULTS: readonly Column[] = [
   ["best first", ({ way }) => way.name],
   ["protocol", ({ one }) => one.named.name],
-  ["first battery", ({ one, told }) => amountOf(one, told.gauge)],
+  ["lifetime", ({ one, told }) => amountOf(one, told.gauge)],
   ["alarms missed", ({ one }) => missedWithin(one.missed)],
   ["reach", (one) => reachWords(one.reachM)],
 ];

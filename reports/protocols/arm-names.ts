@@ -1,10 +1,21 @@
 /** What tables and sentences call the arms of a study. */
-import { namedProtocols } from "../../../reports/protocols/names.ts";
-import { SettingWords } from "../../../reports/study/settings.ts";
-import type { Parameters, Study } from "../../experiment/sweep/study.ts";
-import type { ComparedArm } from "../../study/comparison.ts";
+import type { Arm, Parameters, Study } from "../../src/experiment/sweep/study.ts";
+import { SettingWords } from "../study/settings.ts";
+import { namedProtocols } from "./names.ts";
 
-type Named = Pick<ComparedArm, "protocol" | "settings">;
+interface Named {
+  readonly protocol: string;
+  readonly settings: Parameters;
+}
+
+/** Names an arm in a sentence. */
+export type NameOf = (arm: Arm) => string;
+
+/** Names the arms of a study by protocol and tuned parameters. */
+export function armNames(study: Pick<Study, "arms" | "axes">): NameOf {
+  const names = new ArmNames(study);
+  return ({ protocol, choices }) => names.name({ protocol, settings: choices });
+}
 
 export class ArmNames {
   readonly #protocols: ReturnType<typeof namedProtocols>;

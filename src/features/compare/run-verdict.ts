@@ -1,0 +1,57 @@
+/** The result of a run for programs, with the sentences of its answer. */
+import { isAlike } from "../../../reports/protocols/gauge.ts";
+import { runAnswerOf } from "../../../reports/verdict/run.ts";
+import { savingsOf } from "../../../reports/verdict/savings.ts";
+import type { RunResult } from "../../experiment/result.ts";
+import { familyOf } from "../../verdict/contest.ts";
+import { studyOfRun } from "../../verdict/one-world.ts";
+import { attributionOf } from "../../verdict/savings.ts";
+import { runAnswer } from "./answer.ts";
+
+/** The result of a run, for programs. */
+export interface Verdict {
+  /** Which side did better with this seed: `close` where they are within 5 %, `none` where one is missing or misses the reliability target. */
+  readonly outcome: "MQTT" | "Resonance" | "close" | "none";
+  /** The best protocol that meets the reliability target, if any does and another was run. */
+  readonly best: string | undefined;
+  /** The conclusion, in at most three sentences. */
+  readonly headline: string;
+  /** What explains it, each a sentence. */
+  readonly reasons: readonly string[];
+  /** How far it holds. */
+  readonly confidence: string;
+  /** What limits it, each a sentence. */
+  readonly caveats: readonly string[];
+}
+
+/** The result of a run. One seed proves nothing: a sweep gives intervals. */
+export function verdictOf(result: RunResult): Verdict {
+  const { rows, unable, gauge } = runAnswerOf(result);
+  const able = rows.filter((one) => !unable.has(one));
+  const [mqtt, resonance] = (["MQTT", "Resonance"] as const).map((family) =>
+    able.find(({ arm }) => familyOf(arm.kind) === family),
+  );
+  const areBoth = mqtt?.cost !== undefined && resonance?.cost !== undefined;
+  const isClose = areBoth && isAlike(mqtt.cost.median, resonance.cost.median, gauge);
+  const first = able.find((one) => one === mqtt || one === resonance);
+  const { headline, method, sections, warnings } = runAnswer(result);
+  const linesOf = (...ids: string[]) => sections.flatMap(({ id, lines }) => (ids.includes(id) ? lines : []));
+  const study = studyOfRun(result);
+  return {
+    outcome: !areBoth ? "none" : isClose ? "close" : first === mqtt ? "MQTT" : "Resonance",
+    best: rows.length > 1 && !unable.has(rows[0]) ? rows[0].arm.protocol : undefined,
+    headline: headline.join(" "),
+    reasons: [
+      ...savingsOf(study, attributionOf(study)).map(({ sentence }) => sentence),
+      ...linesOf("energy", "batteries", "alarms"),
+    ],
+    confidence: method,
+    caveats: [
+      ...[...unable.keys()].map(
+        ({ label }) => `${label} is not counted, because it misses the reliability target or reads the ground truth.`,
+      ),
+      ...linesOf("caveats"),
+      ...warnings,
+    ],
+  };
+}

@@ -1,0 +1,63 @@
+/** Which protocol to take where several are equally good. */
+import { type Gauge, isAlike } from "../../../reports/protocols/gauge.ts";
+import type { Summary } from "../../../reports/protocols/summary.ts";
+import { goneIn } from "../../../reports/protocols/words.ts";
+import type { Site } from "../../../reports/study/sites.ts";
+import { recommendedIn } from "../../verdict/answer.ts";
+import { sideOf } from "../../verdict/contest.ts";
+import { isSettled } from "../../verdict/verdict.ts";
+
+/** The ranked protocols of a study, and what they are compared by. */
+export interface Ranking extends Pick<Site, "finding" | "best" | "unable" | "arms"> {
+  readonly gauge: Gauge;
+}
+
+/** The recommended protocols, the best first. */
+export function chosenIn({ finding, best }: Ranking): readonly Summary[] {
+  const recommended = recommendedIn(finding).map(({ id }) => id);
+  return best.filter(({ arm }) => recommended.includes(arm.id));
+}
+
+/** Among equals the best known comes first. */
+const KNOWN = ["MQTT", "Resonance", "other"];
+
+function missesAlike({ missed: a }: Summary, { missed: b }: Summary): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  return a.missed === 0 || b.missed === 0 ? a.missed === b.missed : goneIn(a).gone === goneIn(b).gone;
+}
+
+/**
+ * The recommended protocols, and others that meet the reliability target, last as long as the best and miss as many alarms. The
+ * one to take is first: the longest worst-case lifetime, then the best known.
+ */
+export function equalsIn(ranking: Ranking): readonly Summary[] {
+  const { best, unable, gauge } = ranking;
+  const [first] = best;
+  const chosen = chosenIn(ranking);
+  const isAsGood = (one: Summary) =>
+    !unable.has(one) && isAlike(one.cost!.median, first.cost!.median, gauge) && missesAlike(one, first);
+  const equals = best.filter((one) => one === first || chosen.includes(one) || isAsGood(one));
+  const lasting = longestAtWorst(equals, gauge);
+  return equals.toSorted(
+    (a, b) =>
+      Number(lasting.has(b)) - Number(lasting.has(a)) || KNOWN.indexOf(sideOf(a.arm)) - KNOWN.indexOf(sideOf(b.arm)),
+  );
+}
+
+/** Those with the longest worst-case lifetime; all of them where lifetimes are not compared. */
+export function longestAtWorst(equals: readonly Summary[], gauge: Gauge): ReadonlySet<Summary> {
+  if (gauge.kind !== "life") return new Set(equals);
+  const atWorst = ({ worstYears, cost }: Summary) => worstYears ?? cost!.median;
+  const longest = Math.max(...equals.map(atWorst));
+  return new Set(equals.filter((one) => isAlike(atWorst(one), longest, gauge)));
+}
+
+/** Whether the advice chooses among equals: several are recommended, or the ranking is open. */
+export function isAmongEquals(ranking: Ranking): boolean {
+  return !isSettled(ranking.finding) || chosenIn(ranking).length > 1;
+}
+
+/** The protocol to take; `undefined` where nothing has a result. */
+export function toTake(ranking: Ranking): Summary | undefined {
+  return isAmongEquals(ranking) ? equalsIn(ranking)[0] : (chosenIn(ranking)[0] ?? ranking.best[0]);
+}

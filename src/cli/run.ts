@@ -214,7 +214,9 @@ async function tellersFor({ looks }: Pick<RunJob, "looks">, form: Form) {
 async function showerOf(form: Form) {
   if (form === "json") {
     const { jsonDocument } = await import("../experiment/store/result-json.ts");
-    return ({ result }: Outcome) => print(jsonDocument(result));
+    const { compareStudy } = await import("../study/comparison.ts");
+    const { studyOfRun } = await import("../verdict/one-world.ts");
+    return ({ result }: Outcome) => print(jsonDocument({ ...result, comparison: compareStudy(studyOfRun(result)) }));
   }
   const { faultText } = await import("../../reports/faults/text.ts");
   if (form === "markdown") {

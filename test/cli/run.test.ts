@@ -21,6 +21,8 @@ beforeAll(() => {
 afterAll(() => temporary.remove());
 
 /** What `run FILE --json` prints, by the library: to have a run again takes no process. */
+/** What `result.json` holds of the printed document. */
+const stored = (stdout: string) => jsonDocument({ ...JSON.parse(stdout), comparison: undefined });
 const again = (path: string) => jsonDocument(run(loadScenario(path)).result);
 const result = (stdout: string) => JSON.parse(stdout) as RunResult;
 const digests = (stdout: string) => Object.values(result(stdout).protocols).map(({ digest }) => digest);
@@ -69,11 +71,16 @@ describe("run", () => {
     expect(result(first.stdout)).toMatchObject({ scenario: "Four", seed: "four", nodes: 3 });
     const names = ["charts", "manifest.json", "report.html", "resolved.yaml", "result.json", "scenario.yaml", "tables"];
     expect(readdirSync(out).sort()).toEqual(names);
-    expect(readFileSync(join(out, "result.json"), "utf8")).toBe(first.stdout);
+    expect(readFileSync(join(out, "result.json"), "utf8")).toBe(stored(first.stdout));
+    const { method, groups } = JSON.parse(first.stdout).comparison;
+    expect([method, groups[0].arms.map(({ protocol }) => protocol)]).toEqual([
+      "none",
+      Object.keys(result(first.stdout).protocols),
+    ]);
     expect(readFileSync(join(out, "scenario.yaml"), "utf8")).toBe(SCENARIO);
     expect(readFileSync(join(out, "report.html"), "utf8")).toContain("<title>Four</title>");
     expect(readdirSync(join(out, "charts"))).toContain("energy.svg");
-    expect(again(join(out, "resolved.yaml"))).toBe(first.stdout);
+    expect(again(join(out, "resolved.yaml"))).toBe(stored(first.stdout));
     expect(digests(again(file))).not.toEqual(digests(first.stdout));
   });
 
@@ -97,7 +104,7 @@ describe("run", () => {
     expect(result(shuffled.stdout).assumptions).toContain(sentence);
     expect(result(again(file)).assumptions).not.toContain(sentence);
     expect(readFileSync(join(out, "resolved.yaml"), "utf8")).toMatch(/^tieShuffle: 7$/m);
-    expect(again(join(out, "resolved.yaml"))).toBe(shuffled.stdout);
+    expect(again(join(out, "resolved.yaml"))).toBe(stored(shuffled.stdout));
   });
 
   it("writes a result folder that runs again wherever it lies, and tells where its numbers come from", async () => {

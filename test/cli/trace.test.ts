@@ -31,7 +31,7 @@ describe("run --trace --profile", () => {
     expect(traced.stderr).toMatch(/Profile of send-all: 10 min simulated in [\d.]+ s/);
     expect(traced.stderr).toMatch(/^ {2}event +count +ms +of real time\n(.+\n)* {2}sample +\d+/m);
     expect(traced.stderr).toMatch(/Peak memory of the program: [\d,]+ MB\.\n$/);
-    expect(traced.stdout).toBe(jsonDocument(runText(SCENARIO)));
+    expect(jsonDocument({ ...JSON.parse(traced.stdout), comparison: undefined })).toBe(jsonDocument(runText(SCENARIO)));
   });
 
   it("is refused where a flag misses another", () => {

@@ -172,7 +172,7 @@ function knownHow(life: Life | null): string {
 
 /** What was not sent, what was not noticed, and how old and how wrong beliefs were; rows that no protocol defines are left out. */
 function silence(rows: Rows): Section {
-  return { title: "Price of silence", rows: [...atTheSource(rows), ...rows.defined(atTheAudience(rows))] };
+  return { title: "Cost of suppression", rows: [...atTheSource(rows), ...rows.defined(atTheAudience(rows))] };
 }
 
 function atTheSource(rows: Rows): readonly Row[] {

@@ -214,9 +214,8 @@ async function tellersFor({ looks }: Pick<RunJob, "looks">, form: Form) {
 async function showerOf(form: Form) {
   if (form === "json") {
     const { jsonDocument } = await import("../experiment/store/result-json.ts");
-    const { compareStudy } = await import("../study/comparison.ts");
-    const { studyOfRun } = await import("../verdict/one-world.ts");
-    return ({ result }: Outcome) => print(jsonDocument({ ...result, comparison: compareStudy(studyOfRun(result)) }));
+    const { withComparison } = await import("../study/comparison.ts");
+    return ({ result }: Outcome) => print(jsonDocument(withComparison(result)));
   }
   const { faultText } = await import("../../reports/faults/text.ts");
   if (form === "markdown") {

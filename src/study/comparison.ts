@@ -1,7 +1,9 @@
 /** The comparison of a study's protocols, as data: estimates for each arm, ratios to MQTT, and what causes them. */
+import type { RunResult } from "../experiment/result.ts";
 import type { Arm, Parameters, Study } from "../experiment/sweep/study.ts";
 import { familyOf } from "../verdict/contest.ts";
 import { type Kind, kindOf } from "../verdict/need.ts";
+import { studyOfRun } from "../verdict/one-world.ts";
 import { bestOf, type Failing, failingOf, serviceIn } from "../verdict/service.ts";
 import { simulatedOf } from "../verdict/spread.ts";
 import { type Step, stepsBetween } from "./attribution.ts";
@@ -138,6 +140,11 @@ export function compareStudy(study: Study): StudyComparison {
   });
   const isDefined = (metric: string) => groups.some(({ arms }) => arms.some(({ estimates }) => metric in estimates));
   return { method, metrics: metrics.filter(isDefined), primary, isMoreBetter, groups };
+}
+
+/** A run's result with its comparison: what `resonance run --json` prints. */
+export function withComparison(result: RunResult): RunResult & { readonly comparison: StudyComparison } {
+  return { ...result, comparison: compareStudy(studyOfRun(result)) };
 }
 
 /** The scenario's first MQTT protocol that sends every reading, else its first of any kind; at its best setting. */

@@ -75,7 +75,7 @@ describe("what a scenario expects", () => {
       called("sweep", "./met.yaml", "--out", "./sweep", "--set", `expect=${expected}`, ...words);
     const few = await sweep("messages > 0", "--seeds", "2");
     expect(few.stderr).toContain("Of 1 expectation, 1 is not certain yet.");
-    expect(few).toMatchObject({ code: 1, stdout: expect.stringContaining("Not certain yet in 90 % of worlds") });
+    expect(few).toMatchObject({ code: 1, stdout: expect.stringContaining("Not certain yet in 90 % of seeds") });
     const enough = await sweep("messages > 0 in 50 % of worlds", "--until", "certain", "--json");
     expect(enough.code).toBe(0);
     const { expectations, study } = JSON.parse(enough.stdout) as { expectations: StudyExpectation[]; study: Study };

@@ -143,7 +143,7 @@ Battery life (* were idle listening free)
   half dead *, d: 23,567 | 26,163
   seen or projected: projected | projected
   deaths in the run: 0 | 0
-Price of silence
+Cost of suppression
   alarm windows: n/a | n/a
   windows passed in silence: n/a | n/a
   share of windows, %: n/a | n/a

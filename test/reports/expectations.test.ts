@@ -41,11 +41,11 @@ describe("the sentence on an expectation of a study", () => {
       return studyExpectationLines(expectationsOf(study), new SettingWords(study))[0];
     };
     expect(lines(8, "missedAlarms = 0")).toBe(
-      "Not certain yet in 90 % of worlds: missedAlarms = 0 (8 of 8 with mqtt (keep alive 1 min) and coap, so 66 to 100 % of all, typically 0). If it holds in all others, too, 32 worlds make it certain: --seeds 32.",
+      "Not certain yet in 90 % of seeds: missedAlarms = 0 (8 of 8 with mqtt (keep alive 1 min) and coap, so 66 to 100 % of all, typically 0). If it holds in all others, too, 32 seeds make it certain: --seeds 32.",
     );
     const [first, ...others] = expectationsOf({ ...studyOf(arms, 8), expect: ["missedAlarms = 0"] });
     const failed = { ...first!, protocols: first!.protocols.map((one) => ({ ...one, holds: one.worlds - 1 })) };
     expect(studyExpectationLines([failed, ...others], new SettingWords(studyOf(arms, 8)))[0]).not.toContain("--seeds");
-    expect(lines(8, "coap: missedAlarms > 0")).toMatch(/^Not met in 90 % of worlds: .* \(0 of 8 with coap, so 0 to /);
+    expect(lines(8, "coap: missedAlarms > 0")).toMatch(/^Not met in 90 % of seeds: .* \(0 of 8 with coap, so 0 to /);
   });
 });

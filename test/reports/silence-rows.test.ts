@@ -33,7 +33,7 @@ const labels = (result: RunResult, title: string) =>
 
 describe("the price of silence", () => {
   it("has a row for every quantity that the sample defines", () => {
-    const shown = labels(sample, "Price of silence").join();
+    const shown = labels(sample, "Cost of suppression").join();
     for (const label of ["events for members", "false alarms", "detection delay p99", "age of information mean"])
       expect(shown).toContain(label);
     for (const label of ["age of wrong beliefs", "belief error", "not corrected by a message", "corrected after"])
@@ -42,14 +42,14 @@ describe("the price of silence", () => {
   });
 
   it("leaves out what no protocol defines, rather than showing zeros", () => {
-    const before = labels(resultOf({}), "Price of silence");
+    const before = labels(resultOf({}), "Cost of suppression");
     expect(before.at(-1)).toBe("share of samples");
-    expect(labels(resultOf({ nrmse: 0 }), "Price of silence")).toEqual([...before, "belief error"]);
+    expect(labels(resultOf({ nrmse: 0 }), "Cost of suppression")).toEqual([...before, "belief error"]);
   });
 
   it("tells of deaths where there were any", () => {
     const deathNoticeS = { count: 1, mean: 90, p50: 90, p90: 90, p99: 90, max: 90 };
-    const shown = labels(resultOf({ unnoticedDeaths: 0, deathNoticeS }, 1), "Price of silence");
+    const shown = labels(resultOf({ unnoticedDeaths: 0, deathNoticeS }, 1), "Cost of suppression");
     expect(shown).toContain("death noticed after median");
     expect(shown).toContain("deaths unnoticed");
   });

@@ -101,7 +101,7 @@ function priceWords(ways: readonly Way[], all: Way): readonly string[] {
     const missed = noticed.filter((isNoticed) => !isNoticed).length;
     // Who sends everything learns of an end as late as the machine writes again.
     const late =
-      staleUs > all.staleUs ? [`an alarm is believed in for up to ${roughly(staleUs / 1e6)} after its end`] : [];
+      staleUs > all.staleUs ? [`an alarm stays raised for up to ${roughly(staleUs / 1e6)} after its end`] : [];
     const lost =
       missed === 0 ? [] : [`${count(missed)} of ${count(noticed.length)} alarms ${missed === 1 ? "is" : "are"} missed`];
     const price = [...lost, ...late];

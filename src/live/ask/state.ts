@@ -112,7 +112,7 @@ export function changesIn(state: State): readonly Change[] {
           {
             ...(faults === "[]"
               ? { doing: "without", label: "faults" }
-              : { doing: "with", label: "what is broken in the film" }),
+              : { doing: "with", label: "what is broken in the animation" }),
             isPassing: isPassing(state),
           },
         ]),

@@ -4,6 +4,7 @@ import { protocolRun } from "../../experiment/protocol-run.ts";
 import { runBuilt } from "../../experiment/run.ts";
 import { ScenarioError } from "../../library/load-scenario.ts";
 import { sentencesOf } from "../../library/scenario-file.ts";
+import { withComparison } from "../../study/comparison.ts";
 import type { OnLog, Reel, WithoutId } from "../messages.ts";
 import { inWords, openToSimulate } from "./asked.ts";
 import { Film } from "./film.ts";
@@ -69,7 +70,7 @@ function* run(built: Built): Generator<Said, void> {
   const steps = runBuilt(built);
   let step = steps.next();
   for (; !step.done; step = steps.next()) yield { kind: "progress", done: step.value.done };
-  yield { kind: "ran", result: step.value.result };
+  yield { kind: "ran", result: withComparison(step.value.result) };
 }
 
 function* film(built: Built, name: string): Generator<Said, void> {
@@ -96,5 +97,5 @@ function* film(built: Built, name: string): Generator<Said, void> {
 export function problemsOf(error: unknown): readonly string[] {
   if (error instanceof Refusal) return error.problems;
   if (error instanceof ScenarioError) return sentencesOf(error.problems);
-  return [`A fault of the simulator: ${error instanceof Error ? error.message : error}`];
+  return [`A bug in the simulator: ${error instanceof Error ? error.message : error}`];
 }

@@ -8,9 +8,9 @@ export const NODES: readonly Field[] = [
   { name: "area", label: "Over which area?", example: "120 m x 80 m", width: "14rem" },
   {
     name: "sockets",
-    label: "Are there power sockets?",
+    label: "Is there mains power?",
     options: { "": "not known", yes: "yes, some", no: "no" },
-    about: "Sensors with one can pass on messages of those that are far away, and empty no battery.",
+    about: "Mains-powered sensors can relay for distant ones, and need no battery.",
   },
 ];
 export const MORE: readonly Field[] = [

@@ -12,7 +12,7 @@ const TITLES: { readonly [part in Part]: string } = { watch: "The network at wor
 /** What leads from a part to the other where they are below each other. */
 const LEADS: { readonly [part in Part]: readonly [words: string, to: Part] } = {
   watch: ["What if?", "ask"],
-  ask: ["See the film", "watch"],
+  ask: ["See the animation", "watch"],
 };
 
 /** Where a part is shown. */

@@ -37,9 +37,7 @@ it("leads from a log to a recommendation and a scenario that runs", async () => 
   );
   expect([code, code === 0 ? "" : stderr]).toEqual([0, ""]);
   expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(MOST_LINES);
-  expect(stdout).toMatch(
-    /^(Use [^:]*, report .* and listen |[^:]* will do, (?:so take |and with )|Interim answer|Undecided)/,
-  );
+  expect(stdout).toMatch(/^(Use [^:]*, report .* and listen |[^:]* are equally good|Interim answer|[^:]* times the )/);
   expect(stdout).toMatch(/alarms missed +none of \d+ \(at most/);
   expect(stdout).toContain("€ a year");
   expect(stdout).not.toContain("--nodes");

@@ -20,7 +20,7 @@ describe("answers from simulated worlds", () => {
       arm("by-the-clock", "MediumFast", [0.8, 0.9]),
       arm("by-the-clock", "ShortFast", [undefined, undefined]),
     ];
-    const answer = "MediumFast: 85 % of all readings arrive, more than with LongFast (55 %), in each of 2 worlds.";
+    const answer = "MediumFast: 85 % of all readings arrive, more than with LongFast (55 %), in each of 2 seeds.";
     const rest = "All that follows is for MediumFast.";
     expect(answerTo("Which preset", arms)).toBe(`${answer} There was no time to try ShortFast. ${rest}`);
     const apart = { ...arm("by-the-clock", "ShortTurbo", [undefined, undefined]), hasFailed: true };
@@ -58,7 +58,7 @@ describe("answers from simulated worlds", () => {
       arm("often", preset, [share, share], { missed: 0 }),
     ]);
     expect(answerTo("Does it help", arms)).toBe(
-      "No: 60 % of all readings arrive then, 80 % if all pass on what they hear, in each of 2 worlds. With MediumSlow it does: 90 % arrive if only these relay.",
+      "No: 60 % of all readings arrive then, 80 % if all pass on what they hear, in each of 2 seeds. With MediumSlow it does: 90 % arrive if only these relay.",
     );
     expect(answerTo("Does reporting more often", arms)).toContain("0 of 20 alarms are missed, and 8 with one every 15");
   });
@@ -71,7 +71,7 @@ describe("answers from simulated worlds", () => {
 
     it("say whether hourly readings arrive better", () => {
       expect(hourly([0.8, 0.9], 2)).toMatch(
-        /^Yes: of hourly readings 85 % arrive, of those sent every 15 min 55 %, in each of 2 worlds\. .* 10 % instead of 40 %/u,
+        /^Yes: of hourly readings 85 % arrive, of those sent every 15 min 55 %, in each of 2 seeds\. .* 10 % instead of 40 %/u,
       );
       expect(hourly([0.4, 0.9], 2)).toMatch(/^Hardly: .*; other chances turn that\./u);
     });
@@ -116,7 +116,7 @@ describe("answers from simulated worlds", () => {
     const often = arm("by-the-clock", undefined, [1, 1], { lives: [300, 300] });
     const lasting = (...lives) =>
       answerTo("Does reporting less often help", [often, arm("changes", undefined, [1, 1], { lives })]);
-    expect(lasting(600, 700)).toMatch(/^Yes: .* 1\.8 years instead of 300 days, in each of 2 worlds\.$/u);
+    expect(lasting(600, 700)).toMatch(/^Yes: .* 1\.8 years instead of 300 days, in each of 2 seeds\.$/u);
     expect(lasting(300, 300)).toBe("No: the first battery lasts 300 days either way.");
   });
 });

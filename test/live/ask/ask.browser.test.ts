@@ -43,7 +43,9 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     await interval.press("ArrowLeft");
     expect(await interval.getAttribute("aria-valuetext")).toBe("every 10 s; it is every 20 s");
     await page
-      .getByText("Polling every 10 s instead of 20 s: with CoAP, the first battery lasts 4.9 instead of 4.4 years")
+      .getByText(
+        "Polling every 10 s instead of 20 s: with CoAP, the network lifetime is 4.9 years instead of 4.4 years",
+      )
       .waitFor();
     await page.getByText("Compared over 6 simulations of 24 h each.").waitFor();
     expect(await page.getByRole("row", { name: /CoAP/ }).textContent()).toMatch(/4\.9 years\s*was 4\.4 years/);
@@ -60,7 +62,7 @@ describe.skipIf(!found)(found ? "what if?, in Chromium" : "what if? (skipped: no
     await page.getByText("this cannot be simulated. No such battery. What follows is the answer before.").waitFor();
     expect(await page.getByRole("row", { name: /CoAP/ }).textContent()).toMatch(/4\.9 years/);
     await page.getByRole("button", { name: "Undo all changes" }).click();
-    await page.getByText("Use CoAP: the first battery lasts 4.4 years.").waitFor();
+    await page.getByText("Use CoAP: the network lifetime is 4.4 years.").waitFor();
     await page.close();
   });
 

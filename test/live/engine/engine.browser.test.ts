@@ -44,8 +44,7 @@ describe.skipIf(chromiumPath === undefined)("workers of a page on disk, in Chrom
     const set = ["duration=20 min"];
     const words = ["run", fileOfShipped("machine-temperature"), "--set", set[0], "--json"];
     const { stdout } = await called(...words);
-    const { comparison: _, ...result } = JSON.parse(stdout);
-    expect(await engine.run(askedOfShipped("machine-temperature", set))).toEqual(result);
+    expect(await engine.run(askedOfShipped("machine-temperature", set))).toEqual(JSON.parse(stdout));
   });
 
   const set = ["duration=2 min", "nodes.count=5"];

@@ -34,7 +34,7 @@ const run = runAnswer(
 it.each([
   ["run.txt", answerText(run)],
   ["sweep-full.txt", answerText(sweep, { isFull: true })],
-  ["sweep.md", answerMarkdown(sweep)],
+  ["sweep.markdown", answerMarkdown(sweep)],
   ["sweep.tex", answerLatex(sweep)],
 ])("is that of %s", async (file, text) => {
   await expect(text).toMatchFileSnapshot(`golden/${file}`);

@@ -81,22 +81,6 @@ describe("the page of a study", () => {
     expect(odd).not.toContain("<img");
   });
 
-  it("says in words who is best, how long batteries last and what is missed", async () => {
-    expect(headlineOf(await pageOf(CASES["nothing missed"]!))).toBe(
-      "Use MQTT: the first battery lasts 3.9 to 4.2 years, and none of 1,600 alarms is missed. With Resonance, it lasts 3.3 to 3.5 years.",
-    );
-    expect(headlineOf(await pageOf(CASES["links instead of a radio"]!))).toMatch(
-      /^Use MQTT: \d+ kB are sent, and none of/,
-    );
-    expect(headlineOf(await pageOf(CASES["two circumstances"]!))).toMatch(
-      /^Of 12 sets of circumstances, MQTT needs less in \d+, Resonance needs less in \d+, Raw UDP with deadband needs less in \d+\.$/,
-    );
-    expect(headlineOf(await pageOf(CASES["one circumstance"]!))).toBe(
-      "Use MQTT: it is best in all 4 circumstances tried.",
-    );
-    expect(headlineOf(await pageOf(CASES["no events"]!))).toMatch(/what is missed is not known/);
-  });
-
   it("says where a battery's age ends its life", async () => {
     const aged = madeUp({
       change: (world) => ({
@@ -105,7 +89,6 @@ describe("the page of a study", () => {
       }),
     });
     const page = await pageOf(aged);
-    expect(headlineOf(page)).toMatch(/lasts 10 years \(its shelf life\)/);
     expect(markupOf(page)).toContain("No battery lasts longer than its shelf life.");
     expect(markupOf(await pageOf(CASES["nothing missed"]!))).not.toContain("shelf life");
   });

@@ -1,11 +1,12 @@
-title: Sensors whose encoders were trained apart
+title: Sensors with separately trained encoders
 description: >
-  What it costs when nodes do not share an encoder. `resonance-aligned` and `encoders-replaced` are of sensors that each have an
-  embedding space of their own: the gateway understands none of them before it has had 192 anchors from it (37 KB of halves, over a
-  duty-cycled radio) and found the rotation. `resonance-i8` sends the same vectors in a space that all share,
-  `resonance` sends them as trits, which a rotated vector cannot be, and `mqtt-deadband` sends plain numbers, which need no encoder
-  at all. Aligning never pays against a shared encoder; studies/README.md tells when it has paid against MQTT. In `encoders-replaced`
-  all sensors get another encoder after 6.5 h and tell nobody: what they say is misread until the next probe half an hour later.
+  The cost of not sharing an encoder. In `resonance-aligned` and `encoders-replaced` each sensor has its own embedding
+  space: the gateway cannot decode a sensor until it has received 192 anchors from it (37 KB of float16, over a
+  duty-cycled radio) and solved for the rotation. `resonance-i8` sends the same vectors in a shared space, `resonance`
+  sends them as trits, which cannot represent a rotated vector, and `mqtt-deadband` sends plain numbers, which need no
+  encoder. Alignment never beats a shared encoder; studies/README.md gives its break-even point against MQTT. In
+  `encoders-replaced` all encoders are replaced without notice after 6.5 h, and messages are decoded wrongly until the
+  next probe half an hour later.
 seed: hall-1
 duration: 12 h
 nodes: { count: 6, board: nrf52840, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 30 m, columns: 3 } }

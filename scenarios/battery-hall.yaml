@@ -1,7 +1,7 @@
-title: Vibration monitoring in a hall without sockets
+title: Vibration monitoring in a hall without mains power
 description: >
-  Fifty battery-powered sensors in a hall of 225 m by 100 m and one gateway in its middle, one or two hops
-  away. Every machine is looked at once a minute; failures last for two minutes on average. Nodes save their batteries by
+  Fifty battery-powered sensors in a hall of 225 m by 100 m and one central gateway, one or two hops
+  away. Every machine is sampled once a minute; failures last for two minutes on average. Nodes save their batteries by
   low-power listening.
 seed: hall-1
 duration: 6 h

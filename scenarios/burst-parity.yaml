@@ -1,8 +1,8 @@
 title: Parity against bursts
 description: >
-  Two machines of a pipeline, one behind the other, hand hidden states of 32 KB on to a gateway. Links lose a twentieth of all
-  frames, in bursts of 50 ms, which is about a frame. Does Reed–Solomon parity pay, beside retransmission or instead of it?
-  `neither` shows what is whole where nothing is done about losses.
+  Two pipeline machines in a line send hidden states of 32 KB to a gateway. Links lose 5 % of all frames, in bursts of
+  50 ms (about one frame). Does Reed–Solomon parity help, in addition to retransmission or instead of it? `neither`
+  shows how many states arrive complete without loss recovery.
 seed: burst-1
 duration: 1 h
 nodes: { count: 2, board: nrf52840, gateways: 1 }

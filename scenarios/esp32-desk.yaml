@@ -1,7 +1,8 @@
 title: How long does an ESP32 on a desk last that sends a temperature every five minutes?
 description: >
-  An ESP32 with a DS18B20, a regulator and an 18650 cell, in deep sleep between two readings. It stays awake while the sensor measures. With MQTT or CoAP it joins the Wi-Fi each time; by ESP-NOW it
-  sends to a gateway at once. `change` wakes as often, and sends only what is new.
+  An ESP32 with a DS18B20, a regulator and an 18650 cell, in deep sleep between readings. It stays awake while the
+  sensor measures. With MQTT or CoAP it joins the Wi-Fi network each time; with ESP-NOW it sends directly to a gateway.
+  `change` wakes as often, but sends only changes.
 seed: desk
 duration: 2 d
 nodes: { count: 1, board: esp32, draws: [ds18b20, mcp1700, { sample: 47 mA, for: 750 ms }], placement: { kind: line, spacing: 5 m } }

@@ -1,10 +1,10 @@
 title: Vibration monitoring in a factory hall
 description: >
-  Fifty vibration sensors with coin cells in a hall of 225 m by 100 m, and one gateway in its middle, one or two hops away. Nodes through
-  which others reach the gateway are on the mains, as in Thread and Zigbee networks; all others sleep, and ask every 20 s whether there is
-  anything for them, as Matter's sensors do (espressif/esp-matter, examples/icd_app, long idle time). Failures last for two minutes on
-  average, so each machine is looked at every 10 s. That is often enough for messages to take much of a battery; where sensors are read once
-  in five minutes, any protocol will do (studies/silence-mains.yaml).
+  Fifty vibration sensors with coin cells in a hall of 225 m by 100 m, and one central gateway, one or two hops away.
+  Relays are mains-powered, as in Thread and Zigbee networks; all other nodes sleep and poll every 20 s, as Matter's
+  sensors do (espressif/esp-matter, examples/icd_app, long idle time). Failures last two minutes on average, so each
+  machine is sampled every 10 s. At this rate messages take a large share of the energy; with one sample in five
+  minutes, the protocol hardly matters (studies/silence-mains.yaml).
 seed: hall-1
 duration: 2 h
 nodes: { count: 50, board: nrf52840, gateways: 1, mains: relays, draws: [adxl362], placement: { kind: grid, spacing: 25 m, columns: 10 } }

@@ -1,7 +1,7 @@
 title: Ten nodes, a line with random chords
 description: >
   The mesh of the published gossip demonstration: ten nodes in a line, further links between pairs at random, TTL 3.
-  Who is informed of an event, and how fast? The published claim is "the whole mesh in less than 100 ms".
+  Which nodes receive an event, and how fast? The published claim is "the whole mesh in less than 100 ms".
 seed: line-of-ten
 duration: 10 min
 nodes: { count: 10, prefix: node }

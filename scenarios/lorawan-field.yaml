@@ -1,7 +1,7 @@
 title: Hay that heats up in the barns of a valley
 description: >
-  Four hundred temperature sensors in barns on three kilometres by three, and one LoRaWAN gateway in their middle. Each measures every
-  quarter of an hour; hay that is about to burn must be known of within half an hour. The network server chooses how each device sends.
+  Four hundred temperature sensors in barns over 3 km by 3 km, and one central LoRaWAN gateway. Each samples every
+  15 min; overheating hay must be detected within 30 min. The network server chooses each device's data rate and power.
 seed: valley-1
 duration: 24 h
 nodes: { count: 400, board: rak4631, gateways: 1, placement: { kind: random, width: 3 km, height: 3 km } }

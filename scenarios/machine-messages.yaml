@@ -1,8 +1,8 @@
 title: What forty machines write
 description: >
-  Every hour each of forty machines writes a line about itself: mostly nothing new, in changing words, and about once a week
-  that something is wrong. MQTT publishes every line, or drops those that are the same letter by letter; Resonance drops those that mean
-  the same. Which faults does nobody hear of?
+  Each of forty machines writes a status line every hour: mostly routine, in varying words, and about once a week a
+  failure report. MQTT publishes every line, or suppresses identical ones; Resonance suppresses those with the same
+  meaning. Which failures are missed?
 seed: messages
 duration: 7 d
 nodes: { count: 40, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 8 } }

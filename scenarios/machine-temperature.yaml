@@ -1,7 +1,7 @@
 title: Temperature of a machine, from a log
 description: >
-  A user's own log (here a small synthetic one; give yours with --set sensor.file=… --set sensor.windows=…) is what each
-  of eight sensors in a workshop reads, every one with its own offset in time. All report to one gateway by radio.
+  Eight sensors in a workshop replay a log, each with its own time offset, and report to one gateway by radio. The log
+  here is small and synthetic; use yours with --set sensor.file=… --set sensor.windows=….
 seed: machine-temperature
 nodes: { count: 8, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 3 } }
 radio: { kind: ieee802154, txPower: 0 dBm, listening: { kind: lpl, interval: 125 ms } }

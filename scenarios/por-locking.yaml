@@ -1,8 +1,8 @@
-title: Keeping step in a factory hall
+title: Phase locking in a factory hall
 description: >
-  The same field once with nodes that sleep at phases of their own, and once with nodes that keep in step by phase-locked
-  beacons (Proof-of-Resonance), so that a broadcast need not be repeated for a whole interval. `beacons-only` shows what keeping
-  step costs by itself. Clocks are off by up to 20 ppm.
+  The same network once with independent wake-up phases, and once with nodes that are phase-locked by beacons
+  (Proof-of-Resonance), so that a broadcast need not be repeated for a whole interval. `beacons-only` shows the cost of
+  phase locking alone. Clocks drift by up to 20 ppm.
 seed: hall-1
 duration: 2 h
 nodes: { count: 24, board: nrf52840, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m, columns: 6 } }

@@ -1,8 +1,8 @@
 title: The whole Resonance stack on a campus
 description: >
   MQTT, MQTT with a deadband, and Resonance with all five parts: semantic filter, gossip, V-Frames, Procrustes alignment and
-  phase locking. All meet the same samples and losses, and all relays run on batteries. The hour after the warm-up holds one
-  heartbeat of each silent node.
+  phase locking. All see the same samples and losses, and all relays run on batteries. The hour after the warm-up holds one
+  heartbeat of each idle node.
 seed: campus
 duration: 80 min
 warmup: 20 min

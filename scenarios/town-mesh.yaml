@@ -1,10 +1,10 @@
 title: Weather stations in a town's mesh
 description: >
-  Ninety-one stations and a gateway with LoRa radios. As in a real town most hear each other badly, and fifteen reach nobody.
-  With “Meshtastic”, nodes repeat names, places and readings as often as those of Burning Man 2025 did: 643 packets an hour in
+  Ninety-one stations and a gateway with LoRa radios. As in a real town most hear each other badly, and fifteen reach no other node.
+  With “Meshtastic”, nodes repeat names, positions and readings as often as those of Burning Man 2025 did: 643 packets an hour in
   all. With “Meshtastic (quiet)” a reading is sent when its meaning has changed, which needs a change of the firmware, and names and
-  places once.
-  MeshCore is asked the same; its repeaters are the nodes with the most links.
+  positions once.
+  MeshCore carries the same traffic; its repeaters are the nodes with the most links.
 seed: town-1
 duration: 6 h
 nodes: { board: rak4631 }

@@ -7,13 +7,13 @@
 import { defineMachine } from "./machine.ts";
 
 const SWITCHED_OFF = "own choice, as none is published: its supply is switched off between calls";
-const CONFIGURES = "unverified: programmable logic takes 0.1 to 1 s to be configured";
+const CONFIGURES = "unverified: an FPGA takes 0.1 to 1 s to be configured";
 
 const TEREFFIC = "C. Yin et al., TerEffic, arXiv 2502.16473v2, 2025";
 
 /** 16,300 tokens a second of 370 million weights, held on the chips in 1.6 bits each: 12.1 TOPS and 1.2 TB/s. */
 export const tereffic = defineMachine({
-  summary: "TerEffic, programmable logic (several AMD U280) that keeps all ternary weights on the chip",
+  summary: "TerEffic, an FPGA design (several AMD U280) that keeps all ternary weights on the chip",
   source: `${TEREFFIC}; its abstract does not say what its power covers`,
   scope: "board",
   wakeUp: { default: "500 ms", source: CONFIGURES },
@@ -32,7 +32,7 @@ const TELLME = "Y. Qiao et al., TeLLMe v2, arXiv 2510.15926, 2025";
  * takes each weight from memory once a token.
  */
 export const tellme = defineMachine({
-  summary: "TeLLMe, programmable logic for ternary weights on a small board (AMD KV260)",
+  summary: "TeLLMe, an FPGA design for ternary weights on a small board (AMD KV260)",
   source: TELLME,
   scope: "board",
   wakeUp: { default: "500 ms", source: CONFIGURES },

@@ -65,7 +65,7 @@ export const localNetworks = {
     bufferBytes: Number.POSITIVE_INFINITY,
   },
   internet: {
-    summary: "Machines in different places, over the internet or a VPN.",
+    summary: "Machines at different sites, over the internet or a VPN.",
     source: "github.com/exo-explore/exo issue 1723: 40 to 70 ms; arxiv.org/abs/2209.01188 (Petals): 100 Mbit/s",
     roundTripUs: [40_000, 70_000],
     bitRate: 100e6,

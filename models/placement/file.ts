@@ -9,7 +9,7 @@ import { centredGateways, distanceM, type Placement, type PlacementContext, type
 
 /** The catalogue entry `file`. */
 export const file = defineModel({
-  summary: "where a file says: latitude and longitude from CSV or GeoJSON, or metres",
+  summary: "positions from a file: latitude and longitude from CSV or GeoJSON, or metres",
   source: "own definition; GeoJSON as in RFC 7946",
   parameters: describe({
     path: {
@@ -31,8 +31,8 @@ export const file = defineModel({
       if (position !== undefined) return position;
       throw new SettingError({
         path: "path",
-        found: `no place for ${quoted(name)} in ${path}`,
-        expected: "a place for each node",
+        found: `no position for ${quoted(name)} in ${path}`,
+        expected: "a position for each node",
         hint: "leave nodes.count out, and the nodes are those of the file",
       });
     };
@@ -63,7 +63,7 @@ function placesOf(text: string, path: string): readonly NamedPlace[] {
         path: "path",
         found: `${quoted(name)} twice in ${path} (${first} and ${where})`,
         expected: "each node once, by a name of its own",
-        hint: "remove the older one, or take a column that tells them apart as the name",
+        hint: "remove the older one, or take a column that distinguishes them as the name",
       });
     }
     lines.set(name, where);

@@ -23,7 +23,7 @@ export const file = defineModel({
   parameters: describe({
     path: {
       type: "file",
-      doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (whom it hears), and snr, rssi or loss. With nodes.count left out, the nodes are those of the file.",
+      doc: "A text file with two node names a line, and a quality if known (12 %, -7.5 dB or -101 dBm); # begins a comment. Or a CSV table whose first line names its columns: node, neighbour (the node it hears), and snr, rssi or loss. With nodes.count left out, the nodes are those of the file.",
     },
     snrBandwidth: {
       type: "quantity",
@@ -35,7 +35,7 @@ export const file = defineModel({
     gatewayNodes: {
       type: "list",
       of: { type: "text", names: "node", doc: "A name in the file." },
-      doc: "The nodes that are gateways; left out: those called gateway, or as the setting gateway says.",
+      doc: "The nodes that are gateways; left out: those called gateway, or as chosen by the setting gateway.",
       optional: true,
     },
   }),

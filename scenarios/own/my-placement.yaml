@@ -1,5 +1,5 @@
 title: my-placement with three protocols
-description: Twelve vibration sensors, at places of your own.
+description: Twelve vibration sensors, at positions of your own.
 seed: first
 duration: 1 h
 nodes:

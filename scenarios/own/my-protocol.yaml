@@ -1,5 +1,5 @@
 title: my-protocol against MQTT
-description: Twenty vibration sensors with coin cells in a hall. Nodes that relay are on the mains; the others sleep.
+description: Twenty vibration sensors with coin cells in a hall. Relays are mains-powered; the others sleep.
 seed: first
 duration: 1 h
 nodes: { count: 20, mains: relays, placement: { kind: grid, spacing: 40 m, columns: 5 } }

@@ -1,5 +1,5 @@
 title: my-radio with three protocols
-description: Twelve vibration sensors in a hall, with a radio of your own. Nodes that relay are on the mains; the others sleep.
+description: Twelve vibration sensors in a hall, with a radio of your own. Relays are mains-powered; the others sleep.
 seed: first
 duration: 1 h
 nodes: { count: 12, mains: relays, placement: { kind: grid, spacing: 30 m, columns: 6 } }

@@ -1,7 +1,7 @@
 title: What does it cost if a Raspberry Pi of a cluster restarts?
 description: >
-  Raspberry Pis run Llama 3.2 3B: one of them alone, or two or four that share its layers. After 30 s the fourth is gone for 20 s. A split
-  that needs it gets no token, asks the question again after a while, and loses what was written of the answer.
+  Raspberry Pis run Llama 3.2 3B: one alone, or two or four that share its layers. After 30 s the fourth is down for
+  20 s. A split that needs it produces no token, restarts the request after a timeout, and loses the partial answer.
 seed: cluster-lost-machine
 duration: 5 min
 nodes: { count: 4, prefix: pi, board: raspberry-pi-5, mains: [pi-1, pi-2, pi-3, pi-4], bootSpread: 0 s }

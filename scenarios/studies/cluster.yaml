@@ -1,6 +1,6 @@
 title: Can four Raspberry Pis run Llama 3 8B faster than one?
 description: >
-  One of them computes everything; or each has a quarter of the layers, and hands the state of a token on to the next; or all compute a part
+  One of them computes everything; or each has a quarter of the layers, and sends the state of a token to the next; or all compute a part
   of every layer, and add up their parts over the network. States travel as published frames, as bare numbers, in 8 bits, or as JSON over
   HTTP.
 seed: cluster

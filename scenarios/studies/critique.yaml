@@ -1,8 +1,9 @@
 title: Is a correction worth its bytes?
 description: >
-  Twenty nodes learn to answer questions by themselves, from a gateway that knows more. They learn from thirty answers, of which each tells
-  a label alone; or from as many with a correction, the vector by which a question diverges from what the gateway expected, which makes a
-  part of its model known; or they get its whole model, a part with each answer; or they go on asking.
+  Twenty nodes learn to answer questions locally from a gateway with a better model. They learn from thirty answers that
+  carry only a label; or from thirty with a correction (the difference between the question's vector and the one that
+  the gateway expected, which reveals part of its model); or they receive its whole model, one part with each answer; or
+  they keep asking.
 seed: critique
 duration: 12 h # in the first 5 h, the gateway answers thirty questions of each node
 nodes: { count: 20, mains: relays, placement: { kind: grid, spacing: 25 m, columns: 5 } }

@@ -1,7 +1,6 @@
-title: What does it cost until all nodes know their neighbours?
+title: What does neighbour discovery cost?
 description: >
-  After a power cut thirty nodes know no neighbour, and search until each has a route to the gateway, as RPL does it.
-  For comparison: the same half hour without the cut, and with routes that are known from the start at no cost.
+  After a power cut, thirty nodes have empty neighbour tables and run RPL until each has a route to the gateway.
 seed: discovery
 duration: 30 min
 nodes: { count: 30, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 40 m, columns: 6 } }

@@ -1,7 +1,7 @@
 title: Which nodes should repeat a message?
 description: >
-  Twenty sensors in a hall, all of which want to know of every alarm. Every node repeats a message, each with a probability, or only
-  those who have not heard enough copies of it.
+  Twenty sensors in a hall, all of which subscribe to every alarm. A message is forwarded by every node, by each with a
+  probability, or only by those that have not heard enough copies of it.
 seed: gossip
 duration: 2 h
 nodes: { count: 20, gateways: 1, placement: { kind: grid, spacing: 25 m, columns: 5 } }

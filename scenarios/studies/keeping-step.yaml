@@ -1,8 +1,9 @@
-title: Should sleeping nodes keep step?
+title: Should sleeping nodes be phase-locked?
 description: >
-  Twenty-four machines in a hall that tell each other what changes. A receiver looks at the channel every 125 ms, so a message is repeated
-  for that long, unless all look at the same time. They can agree on it by following each other (Proof-of-Resonance), or the gateway's clock
-  (as FTSP does, here with a flood every 40 min, at which it needs least energy). Three days, since it takes four floods to be in step.
+  Twenty-four machines in a hall report changes to each other. A receiver checks the channel every 125 ms, so a message
+  is repeated for that long unless all check at the same time. Nodes can synchronise to each other (Proof-of-Resonance)
+  or to the gateway's clock (as in FTSP, here with a flood every 40 min, which minimises its energy). The run lasts
+  three days, since synchronisation takes four floods.
 seed: step
 duration: 72 h
 nodes: { count: 24, board: nrf52840, gateways: 1, clockDrift: 20 ppm, placement: { kind: grid, spacing: 25 m, columns: 6 } }

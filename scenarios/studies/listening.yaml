@@ -1,4 +1,4 @@
-title: How should radios listen?
+title: Which channel check interval is best?
 description: >
   Twenty vibration sensors that report changes, over low-power listening of several intervals. How often radios listen decides more
   than the protocol.

@@ -1,6 +1,6 @@
 title: What do fewer bits an element cost, and what do they save?
 description: >
-  A machine hands a hidden state of 4,096 elements on every half second, over a link of 250 kbit/s that loses some frames in bursts. With
+  A machine sends a hidden state of 4,096 elements every half second, over a link of 250 kbit/s that loses some frames in bursts. With
   16 bits an element a state is on the air for most of that time; with 8 or 4 it is there sooner, and rounded. The answer is how long
   states take and by how much they are off, under "Met". Elements are Gaussian; with outliers, 8 bits are off by more.
 seed: precision
@@ -13,7 +13,7 @@ protocols:
   i8: { kind: latent-stream, tokens: 2, precision: i8 }
   q4: { kind: latent-stream, tokens: 2, precision: q4 }
   adaptive: { kind: latent-stream, tokens: 2, precision: adaptive }
-expect: # A quarter, since four worlds that agree show no more than 44 % of all for certain.
+expect: # 25 %, since four seeds that agree establish a share of no more than 44 %.
   - "f16: latency median > 200 ms in 25 % of worlds"
   - "i8, q4: latency median < 200 ms in 25 % of worlds"
   - "i8: rounding error mean < 1 % in 25 % of worlds"

@@ -1,8 +1,8 @@
-title: Who should answer, and what does asking cost?
+title: Which model should answer, and at what cost?
 description: >
-  People in a building say in their own words what is wrong: no hot water, a dead socket, a lost password, a stuck door. Four nodes have a
-  small model each that knows the matters of one trade. The gateway sends a question to the trade that it is most like, by the vector of
-  the question or by its keywords; or to all four; or answers itself, by a model as large as one of theirs or as all four together.
+  People in a building report problems in their own words: no hot water, a dead socket, a lost password, a stuck door.
+  Four nodes each have a small model for one trade. The gateway routes a question to the nearest trade, by its vector or
+  by its keywords; or to all four; or answers it with its own model, as large as one of theirs or as all four together.
 seed: router
 duration: 6 h
 nodes: { count: 20, mains: [node-1, node-5, node-16, node-20], placement: { kind: grid, spacing: 25 m, columns: 5 } }

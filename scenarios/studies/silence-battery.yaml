@@ -1,8 +1,8 @@
-title: When does silence pay, where all nodes run on batteries?
+title: When does suppression pay if all nodes are battery-powered?
 description: >
-  The hall of silence-mains.yaml without sockets: any node relays for others, on two AA cells, and checks the channel for them. How much longer
-  do batteries last if only changes are sent, by how often sensors are read and radios listen?
-  The processor's time for each message is left out (nodes.awake): with it, silence saves more.
+  The hall of silence-mains.yaml without mains power: any node may relay, on two AA cells, with low-power listening. How
+  much does sending only changes extend lifetime, by sampling period and channel check interval? Processor time per
+  message is not counted (nodes.awake); with it, suppression saves more.
 seed: silence
 duration: 6 h
 nodes: { count: 15, board: nrf52840, draws: [adxl362], placement: { kind: grid, spacing: 40 m, columns: 5 } }

@@ -1,9 +1,9 @@
-title: When does silence pay over LoRa?
+title: When does suppression pay over LoRa?
 description: >
-  Thermometers in a town that send every reading, or only changes, by LoRaWAN: how much longer do batteries last, by how often sensors are read
-  and how slow the radio is? Spreading factors 7, 9, 10 and 12 are the presets DR5, DR3, DR2 and DR0.
-  Nodes sleep between readings. Those of a mesh listen all the time, which empties batteries whatever they say.
-  The processor's time for each message is left out (nodes.awake): with it, silence saves more.
+  Thermometers in a town send every reading, or only changes, over LoRaWAN. How much does suppression extend lifetime,
+  by sampling period and data rate? Spreading factors 7, 9, 10 and 12 are the presets DR5, DR3, DR2 and DR0. Nodes sleep
+  between readings; mesh nodes would always listen, which drains batteries regardless of traffic. Processor time per
+  message is not counted (nodes.awake); with it, suppression saves more.
 seed: silence
 duration: 2 d
 nodes: { count: 20, board: rak4631, draws: [sht4x], placement: { kind: random, width: 2 km, height: 2 km } }

@@ -1,9 +1,9 @@
-title: When does silence pay, with routers on the mains?
+title: When does suppression pay with mains-powered routers?
 description: >
-  Sensors with coin cells that send every reading, or only changes, by the same protocol: how much longer do batteries last, by how often
-  sensors are read and how often they ask their parents for news? With MQTT over TCP, whose messages cost more, silence saves more.
-  Polls every 5 s and 20 s are those of Matter's devices (espressif/esp-matter, examples/icd_app), every 4 min that of Zephyr's OpenThread.
-  The processor's time for each message is left out (nodes.awake): with it, silence saves more.
+  Sensors with coin cells send every reading, or only changes, over the same protocol. How much does suppression extend
+  lifetime, by sampling period and poll interval? With MQTT over TCP, whose messages cost more, it saves more. Polls
+  every 5 s and 20 s are those of Matter's devices (espressif/esp-matter, examples/icd_app), every 4 min that of
+  Zephyr's OpenThread. Processor time per message is not counted (nodes.awake); with it, suppression saves more.
 seed: silence
 duration: 6 h
 nodes: { count: 15, board: nrf52840, mains: relays, draws: [adxl362], placement: { kind: grid, spacing: 40 m, columns: 5 } }

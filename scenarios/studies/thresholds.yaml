@@ -1,6 +1,6 @@
-title: How much silence is right?
+title: Which threshold is best?
 description: >
-  Twenty vibration sensors, each protocol over its own thresholds: from which one on are alarms missed, and what does silence save
+  Twenty vibration sensors, each protocol over its own thresholds: above which are alarms missed, and what does suppression save
   until then?
 seed: thresholds
 duration: 6 h

@@ -1,6 +1,6 @@
 title: Does the shape of a mesh matter?
 description: >
-  Thirty nodes that all listen to each other's changes, in a line, a ring, a grid, a small world and a random mesh, over links that lose
+  Thirty nodes that all subscribe to each other's changes, in a line, a ring, a grid, a small world and a random mesh, over links that lose
   5 % of all frames: how many learn of a change, and what does it take?
 seed: topologies
 duration: 2 h

@@ -1,4 +1,4 @@
-title: How should a vector travel?
+title: How should a vector be encoded?
 description: >
   The same states in seven encodings, from five components in a byte to four bytes for each: what does a denser vector save?
 seed: vectors

@@ -10,36 +10,24 @@ const log = argument("log", "A log of readings, such as a CSV file; or a file th
 
 const flags = {
   alarm: textFlag("alarm", "rule", 'Which readings matter: ">62 °C", "<5 °C or >30 °C", "10 °C in 15 min"'),
-  nodes: optional(Flag.Int("nodes"), "How many nodes there will be"),
-  area: textFlag("area", "size", 'Over which area they are spread: "120 m x 80 m"'),
-  board: textFlag("board", "name", "What nodes are built of (resonance list boards), or a module: ./my-board.ts"),
-  radio: textFlag(
-    "radio",
-    "name",
-    "What their readings travel over: wifi, lora, ble or ieee802154; any compares all radios",
-  ),
-  battery: textFlag("battery", "name", 'Their batteries: "CR2032", "2 AA", or what they hold: "2000 mAh"'),
+  nodes: optional(Flag.Int("nodes"), "Number of nodes"),
+  area: textFlag("area", "size", 'Deployment area: "120 m x 80 m"'),
+  board: textFlag("board", "name", "The nodes' board (resonance list boards), or a module: ./my-board.ts"),
+  radio: textFlag("radio", "name", "Radio: wifi, lora, ble or ieee802154; any compares all radios"),
+  battery: textFlag("battery", "name", 'Battery: "CR2032", "2 AA", or a capacity: "2000 mAh"'),
   mains: optional(Flag.Int("mains"), "Gateways on mains power (default: 1)"),
   sockets: optional(
     Flag.Literals("sockets", ["yes", "no"]),
-    "Whether there are sockets for nodes that relay (default: the answer covers both)",
+    "Whether relay nodes can be mains-powered (default: the answer covers both)",
   ),
   mayMiss: textFlag("may-miss", "share", "Share of the alarms that may be missed (default: 1 %)"),
   batteryCost: textFlag("battery-cost", "money", 'Price of a battery: "3 €"'),
   visitCost: textFlag("visit-cost", "money", 'Price of a visit that changes one: "40 €"'),
-  time: textFlag("time", "time", "Time limit (default: 3 min); an answer that is not final by then says so"),
+  time: textFlag("time", "time", "Time limit (default: 3 min); an unfinished answer is marked as preliminary"),
   unit: textFlag("unit", "unit", 'The unit of the readings, e.g. "°C"'),
-  out: textFlag("out", "folder", "Where scenario, results and page go (default: out/advise-NAME)"),
-  places: textFlag(
-    "places",
-    "file",
-    "Of a mesh whose file has the links alone: a file with the nodes' places and hardware",
-  ),
-  gateway: textFlag(
-    "gateway",
-    "name",
-    "Of a mesh: the node where readings are wanted (default: the file's, or one in the middle)",
-  ),
+  out: textFlag("out", "folder", "Folder for the scenario, results and page (default: out/advise-NAME)"),
+  places: textFlag("places", "file", "For a mesh file with links only: a file with the nodes' positions and hardware"),
+  gateway: textFlag("gateway", "name", "For a mesh: the sink node (default: the file's, or a central one)"),
   withLog,
   json,
   ...logOptions,
@@ -60,4 +48,4 @@ export const advise = Command.make(
     const { advised } = yield* Effect.promise(() => import("./advise/advised.ts"));
     yield* advised(log, given);
   }),
-).pipe(Command.withDescription("Recommend protocol and settings for the nodes that a log of readings comes from"));
+).pipe(Command.withDescription("Recommend a protocol and settings from a log of sensor readings"));

@@ -26,7 +26,7 @@ import { validate } from "./validate.ts";
 
 export const app = Command.make("resonance").pipe(
   Command.withDescription(
-    "Simulates networks of battery-powered sensors and compares MQTT, Resonance and other protocols in the same world.",
+    "A deterministic discrete-event network simulator that compares MQTT, Resonance and other protocols on battery-powered sensors.",
   ),
   Command.withSubcommands([
     inspect,

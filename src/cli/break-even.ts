@@ -11,13 +11,11 @@ import { complain, jsonText, print, shown } from "./terminal.ts";
 const out = textFlag(
   "out",
   "file",
-  "Also write a page with the picture and all processors to this file, e.g. break-even.html",
+  "Also write a page with the chart and all processors to this file, e.g. break-even.html",
 );
 const batch = Flag.Int("batch").pipe(
   Flag.withMetavar("samples"),
-  Flag.withDescription(
-    "Decide about so many samples at once: they share the wake-up, and all but the last are decided late",
-  ),
+  Flag.withDescription("Samples per batch: they share the wake-up, and all but the last are delayed"),
   Flag.withDefault(1),
 );
 
@@ -30,7 +28,7 @@ export const breakEven = Command.make(
     // Else a slip of the pen would put the page in the place of a scenario.
     if (path !== undefined && !/\.html?$/i.test(path))
       return yield* wrongInput(
-        `--out ${path} names no page.`,
+        `--out ${path} is not an HTML file.`,
         "Give a file that ends with .html, such as break-even.html.",
       );
     const study = yield* studyOf(options.batch, { file, set: yield* changesOf(options), seed });
@@ -40,7 +38,7 @@ export const breakEven = Command.make(
       yield* print(renderBreakEven(study, yield* shown));
     }
     if (path === undefined) {
-      if (!options.json) yield* complain("Other processors and the picture: --out break-even.html, or --json.");
+      if (!options.json) yield* complain("Other processors and the chart: --out break-even.html, or --json.");
       return;
     }
     yield* attempt(async (signal) => {
@@ -51,9 +49,7 @@ export const breakEven = Command.make(
     yield* complain(`The page is ${path}.`);
   }),
 ).pipe(
-  Command.withDescription(
-    "Tell from which price of a message on it saves energy to encode and compare each sample before sending it",
-  ),
+  Command.withDescription("Find the energy per message above which encoding and comparing each sample saves energy"),
 );
 
 /** Outlives every scenario: who is dead sends nothing, and would make messages look cheap. */
@@ -82,8 +78,8 @@ const studyOf = Effect.fnUntraced(function* (batch: number, request: Request) {
   const { result } = yield* runInThread(job);
   if (pricedMessages(result) < LEAST_MESSAGES)
     return yield* wrongInput(
-      `Silence can leave out ${pricedMessages(result)} messages in this scenario, which are too few to tell what one costs.`,
-      "Simulate more of it, for example with --set duration=1d.",
+      `Suppression can save ${pricedMessages(result)} messages in this scenario, too few to estimate the energy per message.`,
+      "Simulate for longer, for example with --set duration=1d.",
     );
   const study = breakEvenOf(result, settings, batch);
   if (study.messages.every(({ from }) => from !== "scenario"))

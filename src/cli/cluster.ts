@@ -9,26 +9,22 @@ const count = (name: string, description: string) => optional(Flag.Int(name), de
 
 const flags = {
   model: textFlag("model", "name", 'A language model, "llama-3-8b"; or its file: GGUF, safetensors or config.json'),
-  quantization: textFlag(
-    "quantization",
-    "bits",
-    "How its weights are kept: q4, q8, f16 … (default: its file's, or q4)",
-  ),
+  quantization: textFlag("quantization", "bits", "Weight format: q4, q8, f16 … (default: its file's, or q4)"),
   machines: textFlag(
     "machines",
     "list",
-    'Which there are: "mac-mini-m4, 2 raspberry-pi-5", "my-box: 64 GB, 200 GB/s, 100 W"',
+    'The machines: "mac-mini-m4, 2 raspberry-pi-5", "my-box: 64 GB, 200 GB/s, 100 W"',
   ),
   network: textFlag(
     "network",
     "name",
-    'Between them: gigabit, wifi, thunderbolt …, or a round trip, "40 ms" (default: gigabit)',
+    'The network: gigabit, wifi, thunderbolt …, or a round trip, "40 ms" (default: gigabit)',
   ),
-  users: count("users", "How many people ask at a time (default: 1)"),
-  prompt: count("prompt", "Tokens of a question (default: 100)"),
-  answer: count("answer", "Tokens of an answer (default: 100)"),
+  users: count("users", "Concurrent users (default: 1)"),
+  prompt: count("prompt", "Tokens per prompt (default: 100)"),
+  answer: count("answer", "Tokens per answer (default: 100)"),
   time: textFlag("time", "time", "Time limit for simulations (default: 30 s)"),
-  out: textFlag("out", "folder", "Where scenario, results and page go (default: out/cluster-MODEL)"),
+  out: textFlag("out", "folder", "Folder for the scenario, results and page (default: out/cluster-MODEL)"),
   json,
 };
 
@@ -42,6 +38,4 @@ export const cluster = Command.make(
     const { clustered } = yield* Effect.promise(() => import("./cluster/clustered.ts"));
     yield* clustered(given);
   }),
-).pipe(
-  Command.withDescription("Tell whether some machines run a language model better together or alone, and how fast"),
-);
+).pipe(Command.withDescription("Estimate how fast a cluster runs a language model, compared with a single machine"));

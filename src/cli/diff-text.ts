@@ -40,9 +40,9 @@ export function diffText({ runs, storedBy, changes, drifts, only, comparisons }:
   for (const comparison of comparisons) {
     const { protocol, digests, first, nodes } = comparison;
     lines.push("", ...onlyLines(["A", "B"], comparison.only, "node"));
-    if (first === undefined) lines.push(`${protocol}: the same throughout (${digestWords(digests)}).`);
+    if (first === undefined) lines.push(`${protocol}: identical (${digestWords(digests)}).`);
     else {
-      lines.push(`${protocol}: differs (${digestWords(digests)}), by the end at ${countOf(nodes)}.`);
+      lines.push(`${protocol}: differs (${digestWords(digests)}), affecting ${countOf(nodes)}.`);
       lines.push(...differenceLines(first));
     }
   }
@@ -93,7 +93,7 @@ function differenceLines({ atUs, node, here, next, before }: FirstDifference): r
     ...before.map((one) => line(" ", one)),
     ...(["A", "B"] as const).map((mark, i) => {
       const one = here[i];
-      return one === undefined ? `  ${mark}  ${node} does nothing more` : line(mark, one);
+      return one === undefined ? `  ${mark}  ${node} has no further events` : line(mark, one);
     }),
     ...next.flatMap((course, i) =>
       course.length === 0 ? [] : [`Then ${node} in ${"AB"[i]}:`, ...course.map((one) => line(" ", one))],

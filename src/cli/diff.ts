@@ -12,7 +12,7 @@ const set = (side: "a" | "b") =>
   listFlag(
     `set-${side}`,
     "path=value",
-    `Change a setting of run-${side} (seed=… for its seed); may be given several times`,
+    `Override a setting of run-${side} (seed=… for its seed); may be given several times`,
   );
 const protocol = textFlag("protocol", "name", "Compare this protocol only");
 const context = Flag.Int("context").pipe(
@@ -20,7 +20,7 @@ const context = Flag.Int("context").pipe(
   Flag.withDescription("How many earlier events to show (default: 5)"),
   Flag.withDefault(5),
 );
-const from = textFlag("from", "time", 'Find the first difference after this time of the run, e.g. "12 d"');
+const from = textFlag("from", "time", 'Find the first difference after this simulated time, e.g. "12 d"');
 const CONTEXT_MAX = 1000;
 
 export const diff = Command.make(

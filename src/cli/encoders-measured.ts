@@ -68,7 +68,7 @@ const questionOf = Effect.fnUntraced(function* (file: string | undefined, mayMis
   if (file === undefined) {
     const own: Question = {
       pairs: MESSAGE_PAIRS,
-      source: "messages of machines",
+      source: "machine messages",
       labelledBy: "a language model",
       mayMiss,
     };
@@ -105,5 +105,5 @@ const opened = Effect.fnUntraced(function* ({ encoder: names, backend }: Asked, 
 
 /** Said before some seconds of work, which the next call does not need. */
 function announce(name: string, texts: number): void {
-  Effect.runFork(complain(`${name} encodes ${count(texts)} texts. Their vectors are kept in ${cacheFolder()}.`));
+  Effect.runFork(complain(`${name} encodes ${count(texts)} texts. Their vectors are cached in ${cacheFolder()}.`));
 }

@@ -15,10 +15,10 @@ const flags = {
     "letter-grams, use-lite, or the path of a model.json, and a projection such as use-lite:4096; may be given several times (default: the first two)",
   ),
   backend,
-  mayMiss: textFlag("may-miss", "share", "Share of the changes in meaning that may be missed (default: 5 %)"),
+  mayMiss: textFlag("may-miss", "share", "Share of the semantic changes that may be missed (default: 5 %)"),
   observer: switchFlag(
     "observer",
-    "Also tell how many texts an observer names whose vectors a secret rotation disguises",
+    "Also measure how many texts an observer can identify from vectors hidden by a secret rotation",
   ),
   out: textFlag("out", "folder", "Write a page with the curves into this folder"),
   json,
@@ -31,4 +31,4 @@ export const encoders = Command.make(
     const { encodersMeasured } = yield* Effect.promise(() => import("./encoders-measured.ts"));
     yield* encodersMeasured(asked);
   }),
-).pipe(Command.withDescription("Measure which changes in meaning encoders of texts miss, and which repeats they send"));
+).pipe(Command.withDescription("Measure text encoders: semantic changes missed, and paraphrases sent"));

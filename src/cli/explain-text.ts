@@ -11,7 +11,7 @@ const SHOWN = 3;
 export function explainedText({ protocols, names }: ExplainedRun): string {
   const parts = protocols.map((one) => [`${one.protocol}:`, ...linesOf(one, names)].join("\n"));
   const hasMore = protocols.some(({ survey }) => survey !== undefined && survey.findings.length > 0);
-  const hint = hasMore ? "\nTo see why, repeat the command with the options at the end of a line.\n" : "";
+  const hint = hasMore ? "\nFor the cause, repeat the command with the options at the end of a line.\n" : "";
   return `${parts.join("\n\n")}\n${hint}`;
 }
 

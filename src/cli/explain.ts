@@ -9,16 +9,16 @@ import { attempt } from "./failure.ts";
 import { argument, backend, changesOf, json, set, textFlag, timeOf } from "./scenario-options.ts";
 import { complain, jsonText, print } from "./terminal.ts";
 
-const run = argument("run", "A scenario file, a folder of results or a checkpoint.json");
+const run = argument("run", "A scenario file, a result folder or a checkpoint.json");
 
 const flags = {
   event: textFlag(
     "event",
     "time",
-    'The alarm of this time: as the answer writes it ("2026-12-15 03:40 UTC", "2 h 5 min"), or "2:05:00" of the run',
+    'Explain the alarm at this time: as printed ("2026-12-15 03:40 UTC", "2 h 5 min"), or "2:05:00" from the start',
   ),
-  node: textFlag("node", "name", "What happened to this node"),
-  protocol: textFlag("protocol", "name", "In the run of this protocol only"),
+  node: textFlag("node", "name", "Explain what happened to this node"),
+  protocol: textFlag("protocol", "name", "Explain this protocol's run only"),
 };
 
 /** The scenario of a folder of `advise` or `sweep`, which keeps no single run; `undefined`: it is no such folder. */
@@ -45,7 +45,7 @@ export const explain = Command.make(
     const question = { atUs, node };
     const scenario = yield* attempt(() => scenarioOf(run));
     if (scenario !== undefined)
-      yield* complain(`${run} keeps what many runs came to: this is the one of its scenario, ${scenario}.`);
+      yield* complain(`${run} holds a sweep; explaining a single run of its scenario, ${scenario}.`);
     const file = scenario ?? run;
     const changes = yield* changesOf({ file, set, backend }, "run");
     const job = { kind: "explain", run: file, set: changes, protocol, question } as const;
@@ -54,11 +54,10 @@ export const explain = Command.make(
     const { drifted, storedBy } = explained;
     if (drifted.length === 0) return;
     const version = storedBy && versionSentence(run, storedBy);
-    yield* complain(
-      `${drifted.join(", ")}: not quite the run that was stored, since its digest is another.`,
-      ...(version ? [version] : []),
-    );
+    yield* complain(`${drifted.join(", ")}: the digest differs from the stored run's.`, ...(version ? [version] : []));
   }),
 ).pipe(
-  Command.withDescription("Tell what went wrong in a run, the worst first, and why: alarms, nodes, storms of messages"),
+  Command.withDescription(
+    "List the problems in a run and their causes, worst first: missed alarms, failed nodes, message bursts",
+  ),
 );

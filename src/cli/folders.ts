@@ -10,8 +10,7 @@ const library = () => import("../library/result-folder.ts");
 /** Reserves a folder for results, and says what killed runs had left there. */
 export const reserved = Effect.fnUntraced(function* (folder: string) {
   const draft = yield* attempt(async () => (await library()).reserve(folder));
-  if (draft.cleared.length > 0)
-    yield* complain(`Cleared up after a run that was killed (${draft.cleared.join(", ")}).`);
+  if (draft.cleared.length > 0) yield* complain(`Cleaned up after a killed run (${draft.cleared.join(", ")}).`);
   return draft;
 });
 

@@ -34,7 +34,7 @@ export function describedFrame(text: string, hasKey: boolean): Described {
   const flags = flagsOf(fields.flags);
   if (((flags & FLAG.xchacha) !== 0) !== hasKey)
     throw wrongInput(
-      hasKey ? "--key is given, but flags does not hold XCHACHA." : "flags holds XCHACHA: give --key and --salt.",
+      hasKey ? "--key is given, but flags does not include XCHACHA." : "flags includes XCHACHA: give --key and --salt.",
     );
   if (fields.version !== undefined && fields.version !== 1) throw wrong("version", fields.version, "1");
   const slices = fields.slices ?? [];
@@ -79,7 +79,7 @@ function valuesSlice(dtype: Dtype, values: unknown, shape: unknown, path: string
 
 function payloadOf({ text, hex, base64 }: Fields, path: string): Uint8Array {
   const [name, given] = text !== undefined ? ["text", text] : hex !== undefined ? ["hex", hex] : ["base64", base64];
-  if (typeof given !== "string") throw wrong(`${path}.${name}`, given, "a text");
+  if (typeof given !== "string") throw wrong(`${path}.${name}`, given, "a string");
   if (name === "text") return new TextEncoder().encode(given);
   if (name === "hex") return hexBytes(given, `${path}.hex`);
   const bytes = Buffer.from(given, "base64");
@@ -119,7 +119,7 @@ function named(given: unknown, names: readonly string[], path: string): number {
 function sequence(given: unknown): bigint {
   if (typeof given === "string" && /^\d{1,20}$/.test(given)) return BigInt(given);
   if (typeof given === "number" && Number.isSafeInteger(given) && given >= 0) return BigInt(given);
-  throw wrong("frameSeq", given, "a whole number; one above 2^53 as a text");
+  throw wrong("frameSeq", given, "a whole number; one above 2^53 as a string");
 }
 
 function whole(given: unknown, path: string): number {

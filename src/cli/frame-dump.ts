@@ -148,7 +148,7 @@ class Lines {
       const found = Math.min(length, end - this.at);
       if (found <= 0) continue;
       const whole = found === length || meaning === undefined;
-      const said = whole ? (meaning?.(this.#view, this.at) ?? "") : `cut short: ${found} of ${length} bytes`;
+      const said = whole ? (meaning?.(this.#view, this.at) ?? "") : `truncated: ${found} of ${length} bytes`;
       const shown = this.#bytes.subarray(this.at, this.at + Math.min(found, SHOWN_BYTES));
       const hex = Buffer.from(shown).toString("hex").replace(/../g, "$& ");
       const line = `${String(this.at).padStart(5)}  ${hex.padEnd(HEX_COLUMNS)} ${name.padEnd(16)} ${said}`;

@@ -93,7 +93,7 @@ function requireSession({ key, salt, direction = "initiator" }: SessionOptions):
   if (direction !== "initiator" && direction !== "responder")
     throw wrongInput(`--direction is initiator or responder, not ${JSON.stringify(direction)}.`);
   if (key === undefined && salt === undefined) return undefined;
-  if (key === undefined || salt === undefined) throw wrongInput("--key and --salt go together.");
+  if (key === undefined || salt === undefined) throw wrongInput("--key and --salt must be given together.");
   return { key: hexBytes(key, "--key"), salt: hexBytes(salt, "--salt"), direction };
 }
 

@@ -11,7 +11,7 @@ const data = switchFlag("data", "Include payloads as base64, as frame encode rea
 const session = {
   key: textFlag("key", "hex", "The shared key of sealed frames: 32 bytes"),
   salt: textFlag("salt", "hex", "The session's salt: 12 bytes"),
-  direction: textFlag("direction", "sender", "Who sends the frame: initiator (the default) or responder"),
+  direction: textFlag("direction", "sender", "The frame's sender: initiator (the default) or responder"),
 };
 
 const decode = Command.make("decode", { file: frameFile, hex, json, data, ...session }, (options) =>
@@ -55,7 +55,7 @@ const encode = Command.make("encode", { file: description, out, hex: hexOut, ...
     writeNew(options.out, output);
     return { output: "", complaints: [`${bytes.length} bytes are in ${options.out}.`] };
   }),
-).pipe(Command.withDescription("Make a frame from a JSON description, such as frame decode --data prints"));
+).pipe(Command.withDescription("Build a frame from a JSON description, such as frame decode --data prints"));
 
 export const frame = Command.make("frame").pipe(
   Command.withDescription("Encode, decode and inspect V-Frames"),

@@ -13,7 +13,7 @@ const alarm = textFlag(
   "rule",
   'Which readings must not be missed: ">62 °C", "<5 °C or >30 °C", "10 °C in 15 min"',
 );
-const out = textFlag("out", "file", "Write the scenario to this file, which must not be there yet, instead of stdout");
+const out = textFlag("out", "file", "Write the scenario to this file, which must not exist yet, instead of stdout");
 
 /** A command as it can be typed here: npx finds what is not on the path of programs. */
 function asTyped(...words: readonly string[]): string {

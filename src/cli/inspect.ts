@@ -29,6 +29,6 @@ export const inspect = Command.make(
   }),
 ).pipe(
   Command.withDescription(
-    "Say how a log of readings is understood (columns, times, unit, nodes, gaps), or a mesh (nodes, links, places)",
+    "Show how a log is parsed (columns, times, unit, nodes, gaps), or a mesh (nodes, links, positions)",
   ),
 );

@@ -35,7 +35,7 @@ export function asItMust(
 
 function sentenceOf(protocol: string, { invariant, atS, node, what, times }: Violation): string {
   const often = times === 1 ? "" : ` It is the first of ${times} such cases.`;
-  return `${protocol}, ${clock(atS * US_PER_S)}: ${node} ${what}. That breaks the rule that ${INVARIANTS[invariant]}.${often}`;
+  return `${protocol}, ${clock(atS * US_PER_S)}: ${node} ${what}. This violates the invariant that ${INVARIANTS[invariant]}.${often}`;
 }
 
 /** Commands that show what led to a violation. */
@@ -52,6 +52,6 @@ function waysToLook(
   const run = isResumed ? commandOf(request, "resume") : `${commandOf(request)} --only ${quoted(protocol)}`;
   return [
     `What happened there: ${explain} --protocol ${quoted(protocol)} --node ${quoted(node)} --event ${quoted(clock(atS * US_PER_S))}`,
-    `Every event from then on: ${run} --trace --trace-from ${from} --out traced`,
+    `Trace from that time: ${run} --trace --trace-from ${from} --out traced`,
   ];
 }

@@ -70,7 +70,7 @@ export function listingText(catalogue: Catalogue, width: number): string {
     const figures = Object.entries(kind.figures).flatMap(([name, value]) => figureLines(name, value));
     const noted = Object.entries(kind.facts ?? {}).flatMap(([name, doc]) => wrap(`${name}: ${doc}`, width - 4, "  "));
     const counted =
-      noted.length === 0 ? [] : ["", "Counted in results (facts.NAME):", ...noted.map((line) => `  ${line}`)];
+      noted.length === 0 ? [] : ["", "Counters in results (facts.NAME):", ...noted.map((line) => `  ${line}`)];
     return [kind.kind, ...[...facts, ...settings, ...figures, ...counted].map((line) => `  ${line}`.trimEnd())].join(
       "\n",
     );
@@ -82,7 +82,7 @@ function settingText(row: SettingRow, width: number): readonly string[] {
   const needed = row.where === undefined ? " (required)" : ` (required where ${row.where})`;
   const state = row.required ? needed : row.default === undefined ? " (optional)" : ` = ${written(row.default)}`;
   const where = row.where === undefined || row.required ? "" : `Where ${row.where}. `;
-  const source = row.source === undefined ? "" : ` Default from: ${row.source}.`;
+  const source = row.source === undefined ? "" : ` Source of the default: ${row.source}.`;
   return [
     "",
     ...wrap(`${row.fullPath ?? row.path}${state}: ${row.expects}`, width, "    "),

@@ -6,25 +6,22 @@ import { optional, type TypedFor, textFlag } from "./scenario-options.ts";
 const column = (name: string, description: string) => textFlag(name, "column", description);
 
 export const logOptions = {
-  timestamp: column(
-    "timestamp",
-    'The column of the time; "Date + Time" for two columns, "count (ms)" for elapsed time',
-  ),
-  value: column("value", 'The column of the reading; "Loft + Cellar" or all where each column is a node of its own'),
-  node: column("node", "The column of the nodes' names"),
+  timestamp: column("timestamp", 'The time column; "Date + Time" for two columns, "count (ms)" for elapsed time'),
+  value: column("value", 'The value column; "Loft + Cellar" or all where each column is a separate node'),
+  node: column("node", "The column of node names"),
   event: column(
     "event",
-    'Of a log of messages, the column that marks those that must not be missed; "priority=high,urgent" where only these values do',
+    'For a log of messages, the column that marks those that must not be missed; "priority=high,urgent" where only these values do',
   ),
   metric: textFlag("metric", "name", "The quantity to read, where one column holds several"),
   dateOrder: optional(
     Flag.Literals("date-order", ["dmy", "mdy", "ymd"]),
     "Whether 03/04 is in April (dmy) or in March (mdy)",
   ),
-  timezone: textFlag("timezone", "zone", "The zone of local times: Europe/Berlin, +01:00; left out: UTC"),
+  timezone: textFlag("timezone", "zone", "Time zone of local times: Europe/Berlin, +01:00 (default: UTC)"),
   decimal: optional(
     Flag.Literals("decimal", ["point", "comma"]),
-    "Whether 1.234 is a number with decimals (point) or above a thousand (comma)",
+    "Decimal separator: whether 1.234 has decimals (point) or is above a thousand (comma)",
   ),
 };
 

@@ -10,7 +10,7 @@ import { argument } from "./scenario-options.ts";
 import { judged, pageInto, printVerdict } from "./study-page.ts";
 import { complain } from "./terminal.ts";
 
-const out = argument("out", "The folder for all results; results of the same sweep that it has are kept");
+const out = argument("out", "Output folder; results of the same sweep that it already holds are kept");
 const folders = Argument.String("folder").pipe(
   Argument.withDescription("Folders that `resonance sweep --shard` has written"),
   Argument.atLeast(1),
@@ -36,13 +36,13 @@ export const merge = Command.make(
     if (merged.differences.length > 0) return yield* wrongResult(...differenceSentences(merged));
     yield* asExpected(told.view.expectations.map(({ outcome }) => outcome));
   }),
-).pipe(Command.withDescription("Join the folders of a sweep's shards, and print the verdict of all"));
+).pipe(Command.withDescription("Merge the folders of a sweep's shards and print the combined result"));
 
 function missingSentences({ gaps }: Merged, command: string): readonly string[] {
   const { missing, all, shards } = gaps;
   if (missing === 0) return [];
   const one = shards.length === 0 ? "" : `, or run each missing shard again with --shard, and merge it`;
-  return [`${missing} of ${all} results are missing. This simulates them here: ${command}${one}`];
+  return [`${missing} of ${all} results are missing. To simulate them here: ${command}${one}`];
 }
 
 function differenceSentences({ differences }: Merged): readonly string[] {

@@ -22,8 +22,8 @@ export const create = Command.make(
     yield* complain(
       `${folder} holds the ${what} in ${module}, and ${others.join(", ")}. Next:`,
       `  cd ${quoted(folder)} && npm install`,
-      "  npm start    # a verdict and a page",
+      "  npm start    # results and a page",
       "  npm test     # types and tests",
     );
   }),
-).pipe(Command.withDescription("Write a project with a protocol, board or radio of your own, a test and a scenario"));
+).pipe(Command.withDescription("Create a project for a custom protocol, board or radio, with a test and a scenario"));

@@ -45,7 +45,7 @@ export function peersOf(document: unknown, where: string, names: readonly string
 /** The node's neighbours with their endpoints. @throws Failure where one is missing, or cannot be reached from `own` */
 export function neighboursIn(peers: PeerMap, { plan }: PlannedNode, own: Endpoint): readonly Peer[] {
   if (own.isPublished === true)
-    throw wrongInput(`${plan.name} is at ${textOf(own)}: start that program itself, or take published+ away.`);
+    throw wrongInput(`${plan.name} is at ${textOf(own)}: start that program itself, or remove published+.`);
   const missing = plan.neighbours.filter(({ name }) => !peers.has(name)).map(({ name }) => name);
   if (missing.length > 0)
     throw wrongInput(`${plan.name} needs the addresses of its neighbours: ${missing.join(", ")}.`);

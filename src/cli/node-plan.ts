@@ -64,7 +64,7 @@ export function plannedNode(
   const built = builtOf(request, scenario, opened.text);
   const { world } = built;
   const { medium } = world;
-  if (medium.kind !== "links") throw wrongInput("Sockets are links: the scenario needs a topology without a radio.");
+  if (medium.kind !== "links") throw wrongInput("Sockets act as links: the scenario needs a topology without a radio.");
   const address = world.nodes.findIndex((node) => node.name === name);
   const names = world.nodes.map((node) => node.name);
   if (address < 0) throw wrongInput(`The scenario has no node ${name}. Its nodes are ${shortened(names)}.`);

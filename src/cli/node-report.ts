@@ -87,7 +87,7 @@ export class TextReport implements NodeReport {
   tell(): void {}
 
   published(ordinal: number, timestampMs: number): void {
-    this.#say(`${timeOf(timestampMs)} ${this.#name} speaks, at its sample ${ordinal + 1}`);
+    this.#say(`${timeOf(timestampMs)} ${this.#name} publishes sample ${ordinal + 1}`);
   }
 
   delivered(origin: string, timestampMs: number, value: number, hops: number, label?: string): void {
@@ -106,7 +106,7 @@ export class TextReport implements NodeReport {
     const { published, delivered, framesSent, bytesSent, framesReceived, bytesReceived, facts, refused } = counts;
     const noted = [...facts, ...refused].map(([what, times]) => `, ${what} ${times}`).join("");
     this.#aside.write(
-      `${this.#name}: messages sent ${published}, states learnt ${delivered}, ` +
+      `${this.#name}: messages sent ${published}, states received ${delivered}, ` +
         `frames out ${framesSent} (${bytesSent} B), frames in ${framesReceived} (${bytesReceived} B)${noted}.\n`,
     );
     if (this.leftOut > 0) this.#aside.write(`${this.leftOut} lines were dropped: they were not read in time.\n`);

@@ -129,7 +129,7 @@ export class NodeSession {
     const got = await opened(() => node.host.streams.listen(port, ip));
     const at = textOf({ carriage: "tcp", ip, port: got });
     this.#options.report.tell({ event: "serving", at });
-    this.#options.say(`${this.#options.planned.plan.name} takes byte streams at ${at} (--streams).`);
+    this.#options.say(`${this.#options.planned.plan.name} accepts TCP streams at ${at} (--streams).`);
   }
 
   /** Says once that nothing can be sent, and why. */
@@ -139,7 +139,7 @@ export class NodeSession {
     const { planned, report, say } = this.#options;
     report.tell({ event: "unanswered", at });
     say(
-      `${planned.plan.name} reaches no gateway at ${at}, and goes on trying. Start the gateway first, or say with --streams where it takes byte streams.`,
+      `${planned.plan.name} cannot reach a gateway at ${at}, and keeps trying. Start the gateway first, or specify with --streams where it accepts TCP streams.`,
     );
   }
 

@@ -29,9 +29,9 @@ const listen = textFlag(
 const streams = textFlag(
   "streams",
   "address",
-  "Where the gateway takes byte streams (MQTT; default: on this machine, at the protocol's port), e.g. tcp://127.0.0.1:1883",
+  "Where the gateway accepts TCP streams (MQTT; default: on this machine, at the protocol's port), e.g. tcp://127.0.0.1:1883",
 );
-const stepped = switchFlag("stepped", "Take the time from stdin, step by step, so that runs repeat exactly");
+const stepped = switchFlag("stepped", "Read the clock from stdin, step by step, so that runs repeat exactly");
 
 const flags = { file, set, backend, json, name, protocol, peers, listen, streams, stepped };
 

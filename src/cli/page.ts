@@ -7,7 +7,7 @@ import { fault, wrongInput } from "./failure.ts";
 import { complain } from "./terminal.ts";
 
 const file = Argument.String("file").pipe(
-  Argument.withDescription("Where the page goes (default: out/resonance.html)"),
+  Argument.withDescription("Output file (default: out/resonance.html)"),
   Argument.withDefault("out/resonance.html"),
 );
 

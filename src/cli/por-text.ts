@@ -36,8 +36,8 @@ export function chainAnswer(study: ChainStudy): Answer {
   const isWalking = lateGrowth.endsMovedSquared.low > 0;
   const smooth = isSmoother ? "The chain gets smoother" : "The chain gets no smoother";
   const settles = isWalking
-    ? `${isSmoother ? "but" : "and"} does not converge: its ends walk away while the score ${trend(growth.porScore)}`
-    : "and its ends do not measurably walk away";
+    ? `${isSmoother ? "but" : "and"} does not converge: its ends drift while the score ${trend(growth.porScore)}`
+    : "and its ends do not measurably drift";
   const middle = Math.ceil(iterations / 2);
   const distance = (figures: ChainFigures) => decimals(Math.sqrt(figures.endsMovedSquared.mean));
   return {
@@ -74,16 +74,16 @@ export function vectorAnswer(study: VectorStudy): Answer {
   const [ofRelated, ofUnrelated] = [range(related.coherenceAfter), range(unrelated.coherenceAfter)];
   const others = ofRelated === ofUnrelated ? "and so do unrelated ones" : `unrelated ones at ${ofUnrelated}`;
   return {
-    headline: `${name} end at a coherence of ${ofRelated}, ${others}: coherence ${after ? "still tells them apart" : "cannot tell a match"}.`,
+    headline: `${name} end at a coherence of ${ofRelated}, ${others}: coherence ${after ? "still distinguishes them" : "cannot identify a match"}.`,
     sentences: [
-      `Before the first step it was ${range(related.coherenceBefore)} and ${range(unrelated.coherenceBefore)}, which ${before ? "tells" : "did not tell"} them apart.`,
+      `Before the first step it was ${range(related.coherenceBefore)} and ${range(unrelated.coherenceBefore)}, which ${before ? "distinguishes" : "did not distinguish"} them.`,
       "Unrelated are the same vectors with the components of each second one in a random order.",
     ],
     table: [
       ["", isGiven ? "given" : "related", "unrelated"],
       ["Coherence before", range(related.coherenceBefore), range(unrelated.coherenceBefore)],
       ["Coherence after", range(related.coherenceAfter), range(unrelated.coherenceAfter)],
-      ["Share of the distance that is left", spread(related.distanceLeft), spread(unrelated.distanceLeft)],
+      ["Remaining share of the distance", spread(related.distanceLeft), spread(unrelated.distanceLeft)],
     ],
   };
 }
@@ -112,13 +112,13 @@ export function gainAnswer({ tasks, meanGain, meanTotal, withoutTexts }: GainStu
       ? []
       : [`${count(unscored)} of ${count(tasks.length)} solo scores are 0, for which the gain is defined as 0.`];
   return {
-    headline: `By the published formula, two models in turns gain ${percent(meanGain)} % over one.`,
+    headline: `By the published formula, two alternating models gain ${percent(meanGain)} % over one.`,
     sentences: [
       ...zeros,
       `If every answer were empty, the gain would be the same, and the total score ${emptyTotal === total ? "too" : `${emptyTotal} instead of ${total}`}: the formula counts turns, and by how much the texts of a turn differ in length.`,
     ],
     table: [
-      ["Task", "Solo", "In turns", "Harmony", "No drift", "Total", "Gain, %"],
+      ["Task", "Solo", "Alternating", "Harmony", "No drift", "Total", "Gain, %"],
       ...tasks.map((task) => [
         printable(task.task),
         ...[task.soloScore, task.taskScore, task.harmonicScore, task.driftScore, task.porTotal].map(decimals),

@@ -10,14 +10,14 @@ import { jsonText, print, shown } from "./terminal.ts";
 
 const amount = (name: string, description: string) =>
   optional(Flag.Finite(name).pipe(Flag.withMetavar("number")), description);
-const seed = textFlag("seed", "text", "Draw others; any text (default: por)");
+const seed = textFlag("seed", "text", "Random seed; any text (default: por)");
 
 const chainFlags = {
-  chainLength: amount("chain-length", "Values of a chain (default: 64)"),
-  noiseLevel: amount("noise-level", "Standard deviation of what each iteration adds to a value (default: 0.03)"),
-  lockStrength: amount("lock-strength", "Share of the way to its neighbours' mean that a value goes (default: 0.15)"),
+  chainLength: amount("chain-length", "Chain length (default: 64)"),
+  noiseLevel: amount("noise-level", "Standard deviation of the noise per iteration (default: 0.03)"),
+  lockStrength: amount("lock-strength", "Step towards the neighbours' mean, as a fraction (default: 0.15)"),
   iterations: amount("iterations", "Iterations of noise and locking (default: 200)"),
-  chains: amount("chains", "Chains that are simulated, each with its own start and noise (default: 200)"),
+  chains: amount("chains", "Number of chains, each with its own start and noise (default: 200)"),
   seed,
 };
 
@@ -28,19 +28,17 @@ const chain = Command.make("chain", { ...chainFlags, json }, ({ json: isJson, ..
     const study = studyChains(given(asked));
     return { study, answer: chainAnswer(study) };
   }),
-).pipe(Command.withDescription("Run the chain engine, and tell whether its values settle"));
+).pipe(Command.withDescription("Run the chain engine and check whether it converges"));
 
 const vectorFlags = {
-  dimensions: amount("dimensions", "Components of drawn vectors (default: 512)"),
-  alpha: amount("alpha", "Share of their difference by which each goes towards the other in a step (default: 0.1)"),
-  steps: amount("steps", "Steps towards each other (default: 150)"),
+  dimensions: amount("dimensions", "Dimensions of random vectors (default: 512)"),
+  alpha: amount("alpha", "Step size, as a fraction of the vectors' difference (default: 0.1)"),
+  steps: amount("steps", "Number of steps (default: 150)"),
   pairs: amount("pairs", "Unrelated pairs to compare with (default: 100)"),
   seed,
 };
 const vectorFile = Argument.String("file").pipe(
-  Argument.withDescription(
-    "Two vectors, each on a line of numbers, or a JSON array of both; without it they are drawn",
-  ),
+  Argument.withDescription("Two vectors, each on a line of numbers, or a JSON array of both (default: random vectors)"),
   Argument.optional,
   Argument.map(Option.getOrUndefined),
 );
@@ -57,11 +55,11 @@ const vectors = Command.make(
       const study = studyVectors({ ...given(asked), ...pair });
       return { study, answer: vectorAnswer(study) };
     }),
-).pipe(Command.withDescription("Let two vectors approach each other, and tell whether that shows a match"));
+).pipe(Command.withDescription("Align two vectors and check whether their coherence indicates a match"));
 
 const gainFiles = {
   solo: argument("solo", "The answers of one model, as run_solo.py writes them"),
-  turns: argument("turns", "Those of two models in turns, as run_resonance_two_model.py writes them"),
+  turns: argument("turns", "The answers of two alternating models, as run_resonance_two_model.py writes them"),
 };
 
 const gain = Command.make("gain", { ...gainFiles, json }, ({ solo, turns, json: isJson }) =>
@@ -72,10 +70,10 @@ const gain = Command.make("gain", { ...gainFiles, json }, ({ solo, turns, json: 
     const study = studyGain(readSolo(solo), readTurns(turns));
     return { study, answer: gainAnswer(study) };
   }),
-).pipe(Command.withDescription("Compute the published PoR-Gain of two models in turns over one"));
+).pipe(Command.withDescription("Compute the published PoR-Gain of two alternating models over one"));
 
 export const por = Command.make("por").pipe(
-  Command.withDescription("Run the published Proof-of-Resonance engine, and tell what its figures mean"),
+  Command.withDescription("Run the published Proof-of-Resonance engine and interpret its figures"),
   Command.withSubcommands([chain, vectors, gain]),
 );
 

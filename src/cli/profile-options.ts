@@ -13,14 +13,14 @@ export const lookFlags = {
   trace: switchFlag("trace", "Also write every event and its cause to the folder, for `resonance trace`"),
   traceLimit: optional(
     Flag.Int("trace-limit").pipe(Flag.withMetavar("rows")),
-    `Most rows to keep of each protocol's trace (default: ${TRACE_ROWS})`,
+    `Maximum trace rows per protocol (default: ${TRACE_ROWS})`,
   ),
-  traceFrom: textFlag("trace-from", "time", 'Begin the trace at this time of the run, e.g. "12 d"'),
+  traceFrom: textFlag("trace-from", "time", 'Begin the trace at this simulated time, e.g. "12 d"'),
   check: switchFlag(
     "check",
-    "Also check what must hold whatever the protocol: messages are delivered once, batteries lose what nodes draw, memory is bounded …",
+    "Also check protocol-independent invariants: at-most-once delivery, energy conservation, bounded memory …",
   ),
-  profile: switchFlag("profile", "Also print to stderr where simulated and real time went"),
+  profile: switchFlag("profile", "Also print to stderr where simulated and wall-clock time were spent"),
 };
 
 type LookOptions = Omit<TypedFor<typeof lookFlags>, "traceFrom"> & { readonly out: string | undefined };

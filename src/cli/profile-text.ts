@@ -25,8 +25,8 @@ function protocolText({ protocol, wallNs, simulatedUs, kinds, shares }: Protocol
     .map(({ name, fired, realNs }) => [name, count(fired), number(realNs / NS_PER_MS), shareOf(realNs)]);
   return [
     `Profile of ${protocol}: ${duration(simulatedS)} simulated in ${number(wallS)} s, ` +
-      `${number(simulatedS / wallS)} s a second; ${count(fired)} events, ${number(fired / wallS)} a second.`,
-    `  Time of the nodes: sending ${percent(shares.transmit)} %, listening ${percent(shares.listen)} %, ` +
+      `${number(simulatedS / wallS)} × real time; ${count(fired)} events, ${number(fired / wallS)} per second.`,
+    `  Node time: transmitting ${percent(shares.transmit)} %, listening ${percent(shares.listen)} %, ` +
       `asleep with channel checks ${percent(shares.sampling)} %, radio off ${percent(shares.radioOff)} %; ` +
       `computing ${percent(shares.cpu)} %.`,
     ...table([

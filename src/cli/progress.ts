@@ -59,8 +59,8 @@ export function progressOn(stream: Stream, now: () => number): Progress {
 /** "42 %, about 7 s left". @param leftMs remaining time, if known: of the current protocol, if the stage names one */
 export function stageText(stage: Stage, leftMs?: number): string {
   if (stage.name === "building")
-    return stage.nodes === undefined ? "building the world" : `building a world of ${count(stage.nodes)} nodes`;
-  if (stage.name === "drawing") return "drawing the page";
+    return stage.nodes === undefined ? "building the network" : `building a network of ${count(stage.nodes)} nodes`;
+  if (stage.name === "drawing") return "rendering the page";
   const percent = `${Math.floor(stage.done * 100)} %`;
   if (leftMs === undefined) return percent;
   const leftS = Math.ceil(leftMs / 1000);

@@ -11,7 +11,7 @@ import { complain, jsonText, print } from "./terminal.ts";
 const US_PER_S = 1e6;
 
 const run = argument("run", "A scenario file, a result folder or a checkpoint.json");
-const until = textFlag("until", "time", 'Run up to this time of the run only, e.g. "2 h"');
+const until = textFlag("until", "time", 'Run up to this simulated time only, e.g. "2 h"');
 const verify = switchFlag("verify", "Compare with the stored digests; a scenario file is run twice");
 
 export const replay = Command.make(
@@ -45,7 +45,7 @@ export function replayText({ untilUs, digests, expected }: Replayed): string {
 }
 
 function driftSentences(run: string, { storedBy, changes }: Replayed, wrong: readonly string[]): readonly string[] {
-  const what = `${wrong.join(", ")} gave another digest.`;
+  const what = `${wrong.join(", ")} gave a different digest.`;
   if (storedBy === undefined)
     return [what, "The same program gave two results for the same scenario: please report it."];
   const version = versionSentence(run, storedBy);

@@ -15,7 +15,7 @@ import { complain, print } from "./terminal.ts";
 
 const folder = argument("folder", "A result folder, as `run --out` or `sweep` writes it");
 const open = switchFlag("open", "Open the page in a browser");
-const png = switchFlag("png", "Also write every chart as PNG; pages offer them one by one");
+const png = switchFlag("png", "Also write every chart as PNG; pages also offer each for download");
 
 export const report = Command.make(
   "report",
@@ -48,7 +48,7 @@ export const report = Command.make(
     yield* shown(folder, open);
   }),
 ).pipe(
-  Command.withDescription("Draw the page again from the results in a folder, or make a table or figure of any metric"),
+  Command.withDescription("Rebuild the page from the results in a folder, or make a table or figure of any metric"),
 );
 
 /** Where the logs of a sweep still are; its folder has no copies. */

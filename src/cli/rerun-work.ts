@@ -94,7 +94,7 @@ function storedAt(path: string, { manifest, checkpoint }: OpenedRun, atUs: numbe
     ...(checkpoint === undefined ? [] : [`--until "${checkpoint.atUs / 1e6} s" (its checkpoint)`]),
     ...(manifest === undefined ? [] : [`${durationUs / 1e6} s (its end; leave --until out)`]),
   ];
-  const sentence = `${path}: found no digests of ${atUs / 1e6} s, expected an instant that it has some of: ${known.join(" or ")}.`;
+  const sentence = `${path}: found no digests of ${atUs / 1e6} s, expected a time with stored digests: ${known.join(" or ")}.`;
   throw new RunError([sentence]);
 }
 

@@ -10,8 +10,8 @@ import { complain, printAll } from "./terminal.ts";
 
 const folder = argument("folder", "A folder that `resonance sweep` has written");
 const names = ["csv", "json", "parquet"] as const satisfies readonly Form[];
-const format = optional(Flag.Literals("format", names), "Format (default: that of the name of --out, else csv)");
-const out = textFlag("out", "file", "Write them to this file instead of printing them");
+const format = optional(Flag.Literals("format", names), "Format (default: from the extension of --out, else csv)");
+const out = textFlag("out", "file", "Write to this file instead of stdout");
 const distinct = switchFlag("distinct", "One row per simulation; settings that do not apply to it are left empty");
 
 export const results = Command.make(

@@ -34,10 +34,10 @@ import { complain, leftAsideSentence, print, shown } from "./terminal.ts";
 const out = textFlag(
   "out",
   "folder",
-  "Also write a page with charts, the result, its tables and all it takes to run it again there",
+  "Also write a page with charts, the result, its tables and the inputs to repeat the run to this folder",
 );
-const markdown = switchFlag("markdown", "Print all figures as Markdown");
-const full = switchFlag("full", "Print all figures, warnings and assumptions instead of the answer in short");
+const markdown = switchFlag("markdown", "Print all metrics as Markdown");
+const full = switchFlag("full", "Print all metrics, warnings and assumptions instead of the summary");
 const only = textFlag("only", "protocols", "Run only these of the scenario's protocols, e.g. --only mqtt,resonance");
 
 const cell = textFlag(
@@ -48,7 +48,7 @@ const cell = textFlag(
 
 const faults = switchFlag(
   "faults",
-  "Also run it with common faults: what if the gateway is down for an hour, all radios are jammed for a minute, or a relay dies?",
+  "Also run it with common faults: a one-hour gateway outage, one minute of jamming, a relay failure",
 );
 
 const BYTES_PER_KIB = 1024;
@@ -58,7 +58,7 @@ type Form = "short" | "full" | "json" | "markdown";
 const saveAt = textFlag(
   "save-at",
   "time",
-  'With --out: also leave a checkpoint at this time of the run, e.g. "2 h", to resume or fork it from',
+  'With --out: also save a checkpoint at this simulated time, e.g. "2 h", to resume or fork it from',
 );
 
 const outputs = { out, withLog, saveAt, full, json, markdown };
@@ -68,7 +68,7 @@ export const run = Command.make(
   "run",
   { file, cell, only, ...changes, backend, faults, ...outputs, ...lookFlags },
   (options) => lookedAt(options, { isResumed: false, isFresh: false }),
-).pipe(Command.withDescription("Run a scenario: every protocol in it, in the same world"));
+).pipe(Command.withDescription("Run a scenario once: every protocol on the same network, data and seed"));
 
 const checkpoint = argument("checkpoint", "A checkpoint.json, or the result folder that holds it");
 

@@ -41,12 +41,12 @@ export const file = argument("file", "The scenario file (YAML)");
 export const set = listFlag(
   "set",
   "path=value",
-  'Change a setting, e.g. --set "nodes.count=50"; may be given several times',
+  'Override a setting, e.g. --set "nodes.count=50"; may be given several times',
 );
 
 export const backend = optional(
   Flag.Literals("backend", BACKENDS),
-  "Back end of neural encoders: wasm (default; the same bits on every machine) or native (faster; needs @tensorflow/tfjs-node)",
+  "Back end of neural encoders: wasm (default; bit-identical on every machine) or native (faster; needs @tensorflow/tfjs-node)",
 );
 
 /** The `--set` texts, followed by those that `--backend` stands for. */
@@ -66,7 +66,7 @@ export const json = switchFlag("json", "Print one JSON document");
 
 export const withLog = switchFlag(
   "with-log",
-  "Put the files that the scenario names into the page, so that it simulates without asking for them",
+  "Embed the scenario's input files in the page, so that it can simulate without asking for them",
 );
 
 export const seed = textFlag("seed", "seed", "Use this seed instead of the scenario's");

@@ -7,7 +7,7 @@ import { ownModule } from "./own-module.ts";
 import { print } from "./terminal.ts";
 
 const modules = Argument.String("module").pipe(
-  Argument.withDescription("Modules of your own whose settings the schema is to know"),
+  Argument.withDescription("Custom modules whose settings to include in the schema"),
   Argument.variadic(),
 );
 

@@ -40,7 +40,7 @@ function faults(): Catalogue {
       return [kind, { summary, parameters: Object.fromEntries(own) }];
     },
   );
-  const every = { summary: "Settings of every kind of fault: whom it strikes, and when.", parameters: struck };
+  const every = { summary: "Settings common to all faults: the nodes affected, and when.", parameters: struck };
   return { "every fault": every, ...Object.fromEntries(kinds) };
 }
 
@@ -52,7 +52,7 @@ function boardsThat(isWanted: (isComputer: boolean) => boolean): Catalogue {
 
 /** Units by dimension, as they may be written. */
 function units(): Catalogue {
-  const sensor = { summary: "A sensor value: any unit of its own or none, the same all over a scenario" };
+  const sensor = { summary: "A sensor value: any unit or none, consistent throughout the scenario" };
   const others = (Object.keys(UNITS) as (keyof typeof UNITS)[]).map((dimension) => {
     const year = dimension === "time" ? " (a year is 365 d)" : "";
     return [dimension, { summary: `${expectedQuantity(dimension)}; in ${unitWords(dimension).join(", ")}${year}` }];
@@ -72,7 +72,7 @@ export const sections: { readonly [name in CatalogueName]: Catalogue } = {
   topologies: knownCatalogues.topologies,
   links: {
     "every topology": {
-      summary: "Settings of every kind of topology.",
+      summary: "Settings common to all topologies.",
       parameters: withoutLink(describeShared(knownCatalogues.losses)),
     },
     ...describeLink(knownCatalogues.losses),

@@ -29,38 +29,38 @@ const set = listFlag(
   "path=values",
   "Vary a setting, e.g. --set protocols.resonance.threshold=0.05,0.1 or =0.05..0.3:0.05; one value changes it for all runs",
 );
-const seed = textFlag("seed", "seed", "Begin with this seed instead of the scenario's");
+const seed = textFlag("seed", "seed", "First seed (default: the scenario's)");
 const seeds = optional(
   Flag.Int("seeds").pipe(Flag.withMetavar("number")),
-  "Number of worlds, each with a seed of its own (default: the scenario's `repeat`, or 1)",
+  "Number of seeds, i.e. independent replications (default: the scenario's `repeat`, or 1)",
 );
 const workers = optional(
   Flag.Int("workers").pipe(Flag.withMetavar("number")),
-  "Simulations at a time (default: one for each core)",
+  "Parallel simulations (default: one per core)",
 );
 const out = textFlag(
   "out",
   "folder",
-  "Folder for the results; a sweep that it holds is continued (default: out/sweep-NAME)",
+  "Folder for the results; an unfinished sweep there is resumed (default: out/sweep-NAME)",
 );
 const until = optional(
   Flag.Literals("until", ["certain"]),
-  "Stop as soon as the verdict is certain, after --seeds worlds at the latest (100 unless given)",
+  "Stop as soon as the result is statistically certain, or after --seeds seeds (default: 100)",
 );
 const shard = textFlag(
   "shard",
   "part/parts",
-  "Run one part of the study, such as 3/16, into a folder of its own; `resonance merge` joins them",
+  "Run one part of the study, such as 3/16, into its own folder; `resonance merge` merges the parts",
 );
 
 const flip = switchFlag(
   "flip",
-  "Also vary listening interval, keep-alive, encoder range, loss, payload and board one at a time: what would turn the verdict?",
+  "Sensitivity analysis: also vary listening interval, keep-alive, encoder range, loss, payload and board one at a time, to find what changes the conclusion",
 );
 
 const faults = switchFlag(
   "faults",
-  "Also try the best protocols with common faults: what if the gateway is down for an hour, all radios are jammed for a minute, or a relay dies?",
+  "Also run the best protocols with common faults: a one-hour gateway outage, one minute of jamming, a relay failure",
 );
 
 const full = switchFlag("full", "Print all tables and details");
@@ -98,7 +98,7 @@ export const sweep = Command.make(
     const { swept, withFaults } = yield* Effect.promise(() => import("../library/sweep/swept.ts"));
     const outcome = yield* shown((listeners) => swept(request, folder, { ...own, ...listeners, isUntilCertain })).pipe(
       Effect.onInterrupt(() =>
-        complain(`Interrupted. What is finished is in ${folder}; the same command goes on from there.`),
+        complain(`Interrupted. Finished results are in ${folder}; the same command resumes the sweep.`),
       ),
     );
     const { study, counts } = outcome;
@@ -125,10 +125,12 @@ export const sweep = Command.make(
       if (counts.failed === 0) yield* asExpected(told.view.expectations.map(({ outcome }) => outcome));
     }
     if (counts.failed > 0)
-      return yield* wrongResult(`${counts.failed} simulations failed; the same command tries them again.`);
+      return yield* wrongResult(`${counts.failed} simulations failed; the same command retries them.`);
   }),
 ).pipe(
-  Command.withDescription("Run a scenario with many settings and seeds, and print a verdict with its uncertainty"),
+  Command.withDescription(
+    "Run a scenario over many settings and seeds, and print the results with confidence intervals",
+  ),
 );
 
 /** Simulates while progress is shown. Ctrl-C ends it; what is finished is kept. */
@@ -147,7 +149,7 @@ function shardOf(text: string | undefined): Effect.Effect<SweepOptions["shard"],
   if (text === undefined) return Effect.succeed(undefined);
   const [, part = 0, of = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);
   if (part >= 1 && part <= of) return Effect.succeed({ part, of });
-  return Effect.fail(wrongInput(`--shard: found "${text}", expected a part and how many there are, such as 3/16.`));
+  return Effect.fail(wrongInput(`--shard: found "${text}", expected PART/TOTAL, such as 3/16.`));
 }
 
 /** "3 of 20 seeds over 5 combinations, 47 of 220 simulations, about 2 min left; resonance leads: …". */

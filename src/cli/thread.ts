@@ -59,7 +59,7 @@ function answered<Answer>(
       return resume(Effect.succeed(report.answer));
     });
     worker.on("error", (error) => resume(Effect.fail(fault(error))));
-    worker.on("exit", (code) => resume(Effect.fail(fault(`the work ended early (${code})`))));
+    worker.on("exit", (code) => resume(Effect.fail(fault(`the worker exited early (${code})`))));
     worker.postMessage(job);
     return Effect.promise(() => worker.terminate());
   });

@@ -70,8 +70,8 @@ function aboutMessage(
   const learnt = others.map((row) => `  ${sentenceOf(trace, row, said)}`);
   const heading =
     shown === undefined
-      ? `${node ?? "Nobody"}${node === undefined ? " learnt" : " did not learn"} of ${name} within the trace of ${protocol}. It began like this:`
-      : `How ${trace.node[row]} learnt of ${name}, in ${protocol}:`;
+      ? `${node ?? "No node"}${node === undefined ? " received" : " did not receive"} ${name} within the trace of ${protocol}. It began like this:`
+      : `How ${trace.node[row]} received ${name}, in ${protocol}:`;
   return [heading, ...chainLines(trace, row, said), ...(learnt.length === 0 ? [] : ["Others:", ...learnt])].join("\n");
 }
 

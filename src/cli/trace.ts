@@ -10,7 +10,7 @@ const folder = argument("folder", "A result folder, as `run --trace --out` write
 const flags = {
   protocol: textFlag("protocol", "name", "Which protocol, if the folder holds several traces"),
   node: textFlag("node", "name", "At this node"),
-  at: textFlag("at", "time", 'The last that happened to the node up to this time of the run, e.g. "90 s"'),
+  at: textFlag("at", "time", 'The node\'s last event up to this simulated time, e.g. "90 s"'),
   message: textFlag("message", "origin:timestamp", "Explain how this message reached the node, or all nodes"),
 };
 

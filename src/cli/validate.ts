@@ -6,7 +6,7 @@ import { wrongInput } from "./failure.ts";
 import { backend, changesOf, file, json, set, switchFlag } from "./scenario-options.ts";
 import { complain, jsonText, leftAsideSentence, print } from "./terminal.ts";
 
-const resolved = switchFlag("resolved", "Print the scenario with every default filled in");
+const resolved = switchFlag("resolved", "Print the scenario with all defaults filled in");
 
 export const validate = Command.make(
   "validate",

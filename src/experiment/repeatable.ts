@@ -34,7 +34,7 @@ export function* repeated(
     // A digest holds no currents.
     if (JSON.stringify(metrics) !== JSON.stringify(before.metrics)) throw unrepeatable(own, "different metrics");
     if (before.violations === undefined)
-      for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check says more.`);
+      for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
   }
   return { ...result, warnings: [...result.warnings, ...warnings] };
 }
@@ -48,7 +48,10 @@ export function ownCodeWarnings({ scenario }: Built, protocols: RunResult["proto
     return metrics !== undefined && metrics.transmissions > 0 && metrics.deliveries === 0 ? [name] : [];
   });
   return [
-    ...Array.from(places, (place) => `${place}: if that decides anything, the seed does not repeat this run.`),
+    ...Array.from(
+      places,
+      (place) => `${place}: if this affects the simulation, the run is not reproducible from its seed.`,
+    ),
     ...unheard.map(
       (name) =>
         `${name}: no reading was delivered. Where frames arrive, receivers have to call host.deliver with the sender's time stamp.`,
@@ -60,13 +63,13 @@ function unrepeatable(uses: readonly OwnUse[], found: string): SetupError {
   const { path, model, unsteady } = uses.find((use) => use.unsteady !== undefined) ?? uses.at(-1)!;
   const cure =
     model.ownKind === "protocol"
-      ? "take chance from host.random() and the time from host.clockUs(), and keep all state inside node()"
-      : "take chance from what the simulator hands over, read no clock, and keep nothing from one build to the next";
+      ? "take randomness from host.random() and the time from host.clockUs(), and keep all state inside node()"
+      : "use the RNG stream that the simulator provides, read no clock, and keep nothing from one build to the next";
   const others = uses.length > 1 && unsteady === undefined ? `${uses.map(({ name }) => name).join(" or ")}: ` : "";
   return new SetupError(
     path,
     `${found} in two runs with one seed${unsteady === undefined ? "" : `, and ${unsteady}`}`,
-    "code that does the same again",
+    "deterministic code",
     `${others}${cure}`,
   );
 }

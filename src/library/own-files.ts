@@ -109,6 +109,6 @@ export function aboutWriting(cause: unknown, folder: string): unknown {
   if (syscall === undefined && code !== "ERR_SQLITE_ERROR") return error;
   const reason = syscall === undefined ? message : systemReason(error);
   return new SweepStoreError(
-    `Results cannot be written to ${folder}: ${reason}. What was finished before is kept; once that is mended, the same command goes on.`,
+    `Results cannot be written to ${folder}: ${reason}. Finished results are kept; once this is fixed, the same command resumes.`,
   );
 }

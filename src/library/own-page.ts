@@ -63,7 +63,7 @@ function filesOf(example: string): { readonly [name: string]: string } {
 /** Writes the page; one that was written before is replaced. @throws {PageError} where there is somebody else's file */
 export async function writeOwnPage(file: string): Promise<void> {
   if (existsSync(file) && !readFileSync(file, "utf8").includes('<meta name="generator" content="resonance page">')) {
-    throw new PageError(`${file} is there already, and stays as it is. Give another name.`);
+    throw new PageError(`${file} already exists and was not changed. Give another name.`);
   }
   const text = await ownPageText();
   makeFolder(dirname(resolve(file)));

@@ -3,7 +3,7 @@ import type { PageScenario, PageScene, PageSimulator } from "../../reports/page/
 import { pageParts } from "../bundle/page-parts.ts";
 
 /** Stands in the place of the film. */
-export const NO_FILM_OF_OWN_CODE = "This page has no film: its scenario has code of its own, and pages run none.";
+export const NO_FILM_OF_OWN_CODE = "This page has no animation: its scenario uses custom code, which pages do not run.";
 
 /** The simulator with its scenario; where there is none, why. @param scenario or why there is none; `undefined`: no word of it */
 export async function pageSimulator(

@@ -59,7 +59,7 @@ function begunAfresh(file: string, run: ResumedRun): ResumedRun {
   const given = scenarioAsGiven(file, checkpoint);
   if (given === undefined) {
     if (checkpoint.version === VERSION) return run;
-    const note = `Settings that the scenario left out keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not tell them from others.`;
+    const note = `Settings that the scenario left out keep the defaults of resonance-sim ${checkpoint.version}: ${file} does not distinguish them from explicit settings.`;
     return { ...run, notes: [note] };
   }
   if (!given.ok) throw new RunError(sentencesOf(given.problems));

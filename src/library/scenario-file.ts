@@ -193,7 +193,7 @@ export function setupProblem(request: Request, scenario: Scenario, error: unknow
   const [first] = uses;
   if (first === undefined) throw error;
   const found = `an error (${error instanceof Error ? error.message.replace(/\.$/, "") : String(error)})`;
-  const expected = "code that runs to its end";
+  const expected = "code that runs without an error";
   const place = faultIn(error);
   if (place !== undefined) return problemAt({ ...place, file: shownPath(place.file) }, [], { expected }, found);
   // Such as a wrong value that was returned.

@@ -56,7 +56,7 @@ function inScenario({ path, sentences }: LogError): SettingError {
   return new SettingError({
     path: path === "timestamp" || path === "value" || path === "node" ? path : "file",
     found: "a log that cannot be read as it is",
-    expected: "a table of times and readings that leaves nothing open",
+    expected: "an unambiguous table of times and readings",
     hint: `${cause} ${cure}${where}`,
   });
 }

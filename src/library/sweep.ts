@@ -49,7 +49,7 @@ export async function sweep(file: string, options: SweepOptions = {}): Promise<S
   for (const name of ["seeds", "workers"] as const) {
     const { [name]: value = 1 } = options;
     if (!(Number.isInteger(value) && value >= 1))
-      throw new QuestionError(`${name} has to be a whole number from 1 on.`);
+      throw new QuestionError(`${name} has to be a whole number of at least 1.`);
   }
   // Programs that sweep nothing need not wait for these.
   const { swept, withFaults } = await import("./sweep/swept.ts");

@@ -1,7 +1,7 @@
 /** The settings of `audience`: who listens, and what counts as an event for them. */
 import { setting } from "../../sim/base/parameters.ts";
 
-const WHO = "The gateway (sink), every node (all), or this many nodes.";
+const WHO = "The subscribers: the gateway (sink), every node (all), or this many nodes.";
 
 const everyoneOrSink = setting({ type: "choice", doc: "The gateway, or every node.", options: ["sink", "all"] });
 const someNodes = setting({ type: "integer", doc: "This many nodes.", minimum: 1, maximum: 1_000_000 });
@@ -9,14 +9,14 @@ const someNodes = setting({ type: "integer", doc: "This many nodes.", minimum: 1
 const tolerance = setting({
   type: "quantity",
   dimension: "sensor",
-  doc: "A belief this close to the truth counts as right.",
+  doc: "An estimate this close to the ground truth counts as correct.",
   minimum: 0,
   optional: true,
 });
 
 const alarm = setting({
   type: "group",
-  doc: "When a value is alarming; exactly one rule.",
+  doc: "The alarm condition; exactly one rule.",
   optional: true,
   members: {
     outside: {
@@ -38,7 +38,7 @@ const alarm = setting({
     },
     example: {
       type: "boolean",
-      doc: "Whether the limit is a mere example, as `init` writes it: verdicts say so. Leave it out once the limit is yours.",
+      doc: "Whether the limit is only an example, as `init` writes it; results then carry a note. Remove it once the limit is yours.",
       optional: true,
     },
   },
@@ -47,13 +47,13 @@ const alarm = setting({
 /** `audience`: the same for all protocols of a scenario. */
 export const describedAudience = setting({
   type: "one-of",
-  doc: "Who receives the nodes' states, and what matters to them.",
+  doc: "The subscribers of the nodes' states, and their alarm limits and tolerance.",
   options: [
     everyoneOrSink,
     someNodes,
     {
       type: "group",
-      doc: "Who, and what matters to them.",
+      doc: "Subscribers, alarm limits and tolerance.",
       members: {
         who: {
           type: "one-of",
@@ -73,11 +73,11 @@ export const describedAudience = setting({
         },
         perNode: {
           type: "list",
-          doc: "Limits of single nodes, in the place of those for all: { node: freezer, tolerance: 0.5 °C, alarm: { above: -15 °C } }.",
+          doc: "Per-node limits that override the common ones: { node: freezer, tolerance: 0.5 °C, alarm: { above: -15 °C } }.",
           optional: true,
           of: {
             type: "group",
-            doc: "A node's own limits; what is left out is as for all nodes.",
+            doc: "A node's own limits; omitted ones are inherited.",
             members: {
               node: { type: "text", names: "node", doc: "The node's name; copies of it have its limits." },
               tolerance,

@@ -8,7 +8,7 @@ const PARTS_MAX = 100;
 
 export const describedDraws = setting({
   type: "list",
-  doc: 'What sensing nodes draw beside processor and radio: [bme280, 0.1 mA, { sample: 5 mA, for: 300 ms }]. "resonance list parts" shows those that have names. Left out: nothing.',
+  doc: 'Loads of sensing nodes other than processor and radio: [bme280, 0.1 mA, { sample: 5 mA, for: 300 ms }]. "resonance list parts" shows the named ones. Left out: nothing.',
   optional: true,
   maximumLength: PARTS_MAX,
   of: {
@@ -29,20 +29,20 @@ export const describedDraws = setting({
           steady: {
             type: "quantity",
             dimension: "current",
-            doc: "Flows as long as the node is up, also while it sleeps.",
+            doc: "Constant current while the node is up, including sleep.",
             default: "0 mA",
             source: "own definition",
           },
           sample: {
             type: "quantity",
             dimension: "current",
-            doc: "Flows on top of it at each sample.",
+            doc: "Additional current at each sample.",
             optional: true,
           },
           for: {
             type: "quantity",
             dimension: "time",
-            doc: "How long that takes; at most until the next sample.",
+            doc: "Its duration; at most until the next sample.",
             optional: true,
           },
         },

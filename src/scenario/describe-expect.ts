@@ -7,7 +7,7 @@ const EXPECTATIONS_MAX = 1000;
 
 export const describedExpect = setting({
   type: "list",
-  doc: "What has to come out; where it does not, commands end with exit code 1: [missedAlarms < 1 %, battery life > 2 years].",
+  doc: "Assertions on the results; if one fails, commands end with exit code 1: [missedAlarms < 1 %, battery life > 2 years].",
   of: {
     type: "text",
     doc: "A metric, a comparison and a value; protocols by name before a colon: `resonance: recovers within 5 min`.",

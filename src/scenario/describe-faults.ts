@@ -12,7 +12,7 @@ const SHORTEST_US = 1_000_000;
 const lasting = {
   type: "quantity",
   dimension: "time",
-  doc: "How long it lasts. Left out: to the end.",
+  doc: "Duration. Left out: until the end of the run.",
   exclusiveMinimum: 0,
   optional: true,
 } as const;
@@ -30,18 +30,18 @@ const jump = { type: "quantity", dimension: "time", default: "0 s", source: "own
 
 const kinds = {
   down: {
-    summary: "Nodes go down: their firmware crashes, their power fails, or somebody takes the battery.",
+    summary: "Nodes go down: their firmware crashes, their power fails, or their battery is removed.",
     parameters: describe({
       for: {
         type: "quantity",
         dimension: "time",
-        doc: "After this time they boot again. Left out: they never do.",
+        doc: "They reboot after this time. Left out: never.",
         minimum: SHORTEST_US,
         optional: true,
       },
       memory: {
         type: "choice",
-        doc: "Whether protocols go on where they were after that, as after a pause, or begin as after their first boot.",
+        doc: "Whether protocols keep their state across the outage, or restart as after their first boot.",
         options: ["lost", "kept"],
         default: "lost",
         source: "own choice: microcontrollers lose their RAM with their power, and few protocols write to flash",
@@ -50,26 +50,25 @@ const kinds = {
   },
   added: {
     summary:
-      "Nodes join the network: before that they do not exist for anybody, cost no energy, and have no alarm to miss. To take some away for good, use `down`.",
+      "Nodes join the network: before that they are absent, use no energy, and have no alarm to miss. To remove nodes permanently, use `down`.",
     parameters: {},
   },
   jammed: {
     summary:
-      "Radios hear nothing, or less: a jammer, a welding machine. Frames to them are lost, or corrupted, which their checksum tells.",
+      "Jamming or interference, such as a welding machine. Frames to the affected nodes are lost, or fail their checksum.",
     parameters: describe({
       for: lasting,
-      share: { ...share, doc: "The share of frames to them that is lost, acknowledgements among them." },
+      share: { ...share, doc: "The share of frames to them that is lost, acknowledgements included." },
     }),
   },
   partition: {
-    summary:
-      "Nodes and the rest of the network do not hear each other, or less: a wall, a broken antenna, a worn link.",
+    summary: "Links between the affected nodes and the rest of the network fail or degrade: a wall, a broken antenna.",
     parameters: describe({
       for: lasting,
       from: {
         type: "one-of",
-        doc: "From whom they are cut off: all others, or these.",
-        options: [{ type: "choice", doc: "All whom the fault does not strike.", options: ["others"] }, theseNodes],
+        doc: "The nodes from which they are cut off: all others, or these.",
+        options: [{ type: "choice", doc: "All unaffected nodes.", options: ["others"] }, theseNodes],
         default: "others",
         source: "own definition",
       },
@@ -85,7 +84,7 @@ const kinds = {
   },
   duplicated: {
     summary: "Frames arrive twice.",
-    parameters: describe({ for: lasting, share: { ...share, doc: "The share of frames to them that does." } }),
+    parameters: describe({ for: lasting, share: { ...share, doc: "The share of frames to them that is duplicated." } }),
   },
   delayed: {
     summary: "Frames arrive late, so that later ones overtake them.",
@@ -94,7 +93,7 @@ const kinds = {
       by: {
         type: "quantity",
         dimension: "time",
-        doc: "By how much.",
+        doc: "The added delay.",
         exclusiveMinimum: 0,
         default: "1 s",
         source: "own choice: longer than most protocols wait for an answer",
@@ -104,11 +103,14 @@ const kinds = {
   },
   corrupted: {
     summary:
-      "Nodes read wrong bytes in what arrives, and no checksum tells: four bits of a message have changed, in its content, not in headers of the network.",
-    parameters: describe({ for: lasting, share: { ...share, doc: "The share of messages to them that it strikes." } }),
+      "Undetected corruption: four bits of a received message's payload are flipped; network headers stay intact.",
+    parameters: describe({
+      for: lasting,
+      share: { ...share, doc: "The share of messages to them that is corrupted." },
+    }),
   },
   "sensor-stuck": {
-    summary: "Sensors go on telling what they told last. What is true is judged as ever.",
+    summary: "Sensors are stuck at their last reading. Results are still evaluated against the ground truth.",
     parameters: describe({ for: lasting }),
   },
   "sensor-noise": {
@@ -118,34 +120,34 @@ const kinds = {
       noise: {
         type: "quantity",
         dimension: "sensor",
-        doc: "Standard deviation of what is added to each reading.",
+        doc: "Standard deviation of the noise added to each reading.",
         exclusiveMinimum: 0,
       },
     }),
   },
   "sensor-drift": {
-    summary: "Sensors tell too much or too little: dirt, age, a wrong calibration.",
+    summary: "Sensors have an offset or gain error: dirt, ageing, miscalibration.",
     parameters: describe({
       for: lasting,
       offset: {
         type: "quantity",
         dimension: "sensor",
-        doc: "What is added to their readings.",
+        doc: "Offset added to their readings.",
         default: "0",
         source: "own choice: none",
       },
-      gain: { type: "number", doc: "Factor of their readings.", default: 1, source: "own choice: none" },
+      gain: { type: "number", doc: "Gain applied to their readings.", default: 1, source: "own choice: none" },
       within: {
         type: "quantity",
         dimension: "time",
-        doc: "Both grow evenly up to this within this time; 0 s: at once.",
+        doc: "Both ramp up linearly over this time; 0 s: at once.",
         default: "0 s",
         source: "own choice: the simplest case",
       },
     }),
   },
   babbling: {
-    summary: "Nodes send without end what nobody understands, and so fill the air and their own queues.",
+    summary: "Nodes continuously transmit invalid frames, which fill the channel and their own queues.",
     parameters: describe({
       for: lasting,
       interval: {
@@ -159,7 +161,7 @@ const kinds = {
     }),
   },
   replaying: {
-    summary: "Nodes send again what they sent or heard long ago: a queue that is stuck, a relay gone mad.",
+    summary: "Nodes replay frames that they sent or received earlier: a stuck queue, a faulty relay.",
     parameters: describe({
       for: lasting,
       interval: {
@@ -173,7 +175,7 @@ const kinds = {
       age: {
         type: "quantity",
         dimension: "time",
-        doc: "How old they are: each time the last frame that was so old then, so that one may go out several times.",
+        doc: "Age of the replayed frames: each time, the newest frame at least this old is sent, so one may be sent several times.",
         minimum: 0,
         default: "10 min",
         source: "own choice: longer than protocols wait for an answer (4 min with CoAP: RFC 7252, EXCHANGE_LIFETIME)",
@@ -181,7 +183,7 @@ const kinds = {
     }),
   },
   clock: {
-    summary: "Clocks show a wrong time, and are set right afterwards.",
+    summary: "Clocks show a wrong time, and are corrected afterwards.",
     parameters: describe({
       for: lasting,
       ahead: { ...jump, doc: "They jump ahead by this much." },
@@ -199,7 +201,7 @@ const kinds = {
 
 export const describedFaults = setting({
   type: "list",
-  doc: "What goes wrong, for all protocols alike: [{ kind: down, who: gateways, at: 1 h, for: 1 h }].",
+  doc: "Injected faults, the same for all protocols: [{ kind: down, who: gateways, at: 1 h, for: 1 h }].",
   of: { type: "variant", doc: "A fault.", catalogue: withMembers(kinds, struck), default: "down" },
   maximumLength: FAULTS_MAX,
   optional: true,

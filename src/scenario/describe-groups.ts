@@ -7,7 +7,7 @@ import { describedDraws } from "./describe-draws.ts";
 /** `nodes.groups: [{ machine }]`: a computer of one's own, which runs language models. */
 const describedMachine = setting({
   type: "group",
-  doc: "A computer of your own that runs language models: what you leave out is as with its board, a computer of the catalogue. With memory and bandwidth, and no board, that is the one whose memory is about as fast.",
+  doc: "A computer of your own that runs language models: omitted values come from its board, a computer of the catalogue. With memory and bandwidth, and no board, that is the one whose memory is about as fast.",
   optional: true,
   members: {
     memory: { type: "quantity", dimension: "size", doc: "Memory that a model may take.", minimum: 1, optional: true },
@@ -21,7 +21,7 @@ const describedMachine = setting({
     power: {
       type: "quantity",
       dimension: "watts",
-      doc: "What it draws while it computes; idle, as large a part of that as the board does.",
+      doc: "Power while computing; idle power scales as on its board.",
       exclusiveMinimum: 0,
       optional: true,
     },
@@ -46,12 +46,12 @@ export function describeGroups<B extends object, A extends VariantCatalogue, T e
 ) {
   return setting({
     type: "list",
-    doc: "Nodes that are built otherwise: [{ who: relays, board: telosb }, { who: leaves, battery: { capacity: 220 mAh } }]. What a group leaves out is as for all; where two have a node, the later decides.",
+    doc: "Nodes with different hardware: [{ who: relays, board: telosb }, { who: leaves, battery: { capacity: 220 mAh } }]. Omitted settings are inherited; if groups overlap, the later one wins.",
     optional: true,
     maximumLength: GROUPS_MAX,
     of: {
       type: "group",
-      doc: "Who, and what they are built of.",
+      doc: "The nodes of the group, and their hardware.",
       members: {
         who: {
           type: "one-of",
@@ -59,7 +59,7 @@ export function describeGroups<B extends object, A extends VariantCatalogue, T e
           options: [
             {
               type: "choice",
-              doc: "Through whom others reach a gateway, or all others.",
+              doc: "Relays on routes to a gateway, or all other nodes.",
               options: ["relays", "leaves"],
             },
             {
@@ -76,14 +76,14 @@ export function describeGroups<B extends object, A extends VariantCatalogue, T e
         machine: describedMachine,
         accelerator: {
           type: "variant",
-          doc: "What they encode with.",
+          doc: "Their encoding accelerator.",
           catalogue: accelerators,
           default: "cpu",
           optional: true,
         },
         battery: {
           type: "variant",
-          doc: "Their battery, in the place of the scenario's.",
+          doc: "Their battery, instead of the scenario's.",
           catalogue: batteries,
           default: "linear",
           optional: true,

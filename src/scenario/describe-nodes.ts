@@ -28,20 +28,20 @@ export function describeNodes<
     members: {
       count: {
         type: "integer",
-        doc: "Sensing nodes, gateways not counted. Left out: as many as the sensor's file names, or one. Above that number, nodes of the file are copied, each copy from another place in the log on.",
+        doc: "Sensing nodes, gateways not counted. Left out: as many as the sensor's file names, or one. Above that number, nodes of the file are copied, each copy from a different offset in the log.",
         minimum: 1,
         maximum: MAXIMUM_NODES,
         optional: true,
       },
       prefix: {
         type: "text",
-        doc: "Prefix of the names of numbered nodes. Random draws are keyed by names: another prefix is another world.",
+        doc: "Prefix of the names of numbered nodes. Random draws are keyed by names: another prefix gives different random numbers.",
         default: "node",
         source: "own definition",
       },
       board: {
         type: "choice",
-        doc: "The board of each node that nodes.groups gives no other. With a radio that the default board lacks, the default is rak4631.",
+        doc: "The board of each node, unless nodes.groups overrides it. With a radio that the default board lacks, the default is rak4631.",
         options: names(boards),
         among: boards,
         default: "nrf52840" as keyof B & string,
@@ -51,7 +51,7 @@ export function describeNodes<
       currents: describedCurrents,
       accelerator: {
         type: "variant",
-        doc: "What a sensing node encodes with; gateways, and whatever is not encoding, use the board's own processor.",
+        doc: "The accelerator that a sensing node encodes with; gateways, and all other work, use the board's own processor.",
         catalogue: accelerators,
         default: "cpu",
       },
@@ -71,7 +71,7 @@ export function describeNodes<
       },
       mains: {
         type: "one-of",
-        doc: "Which nodes are on the mains. Left out: none, and any node relays for others, on its battery. Else those on the mains relay and always listen, and all others but nodes.relays are leaves: they relay for no one, and sleep unless radio.leaves says otherwise.",
+        doc: "Which nodes are mains-powered. Left out: none, and any node may relay on its battery. Otherwise mains-powered nodes relay and always listen, and all others except nodes.relays are leaves: they do not relay, and sleep as set by radio.leaves.",
         options: [
           {
             type: "choice",
@@ -84,7 +84,7 @@ export function describeNodes<
       },
       relays: {
         type: "one-of",
-        doc: "Which nodes relay for others on their batteries, beside those on the mains. Left out: none where nodes are on the mains, else all.",
+        doc: "Which nodes relay on battery power, in addition to mains-powered ones. Left out: none where nodes are mains-powered, else all.",
         options: [{ type: "choice", doc: "Every node.", options: ["all"] }, THESE_NODES],
         optional: true,
       },
@@ -99,9 +99,9 @@ export function describeNodes<
       samplingPhase: {
         type: "choice",
         options: ["random", "aligned"],
-        doc: "Whether each node samples at a phase of its own, uniform in the sampling period, or from its boot on.",
+        doc: "Whether each node samples at a random phase, uniform in the sampling period, or starting at its boot.",
         default: "random",
-        source: "own definition: sensors that sample in step would be an artefact",
+        source: "own definition: synchronous sampling would be an artefact",
       },
       clockDrift: {
         type: "quantity",
@@ -114,7 +114,7 @@ export function describeNodes<
       segmentSize: {
         type: "quantity",
         dimension: "size",
-        doc: "Most data of one TCP segment (MSS), as far as radio.queue has room for its frames. A message longer than a frame travels in 6LoWPAN fragments; with 88 B, in segments of one IEEE 802.15.4 frame each.",
+        doc: "TCP maximum segment size (MSS), as far as radio.queue has room for its frames. A message longer than a frame travels in 6LoWPAN fragments; with 88 B, in segments of one IEEE 802.15.4 frame each.",
         default: "1220 B",
         minimum: 1,
         maximum: 1220,
@@ -122,7 +122,7 @@ export function describeNodes<
       },
       placement: {
         type: "variant",
-        doc: "Where the nodes stand; the radio then decides who hears whom (instead of a topology).",
+        doc: "Node positions, from which the radio model derives connectivity (instead of a topology).",
         catalogue: placements,
         optional: true,
       },

@@ -7,17 +7,17 @@ function times<const A extends string, const S extends string>(apart: A, silence
     apart: {
       type: "quantity",
       dimension: "time",
-      doc: "A change is reported this long after the last report at the soonest; what enters or leaves an alarm (audience.alarm) goes at once. meshtastic and meshcore keep the pace of their firmware.",
+      doc: "Minimum interval between reports; a reading that enters or leaves an alarm (audience.alarm) is sent at once. meshtastic and meshcore keep the timing of their firmware.",
       minimum: 0,
       default: apart,
       source,
     },
     silence: {
       type: "one-of",
-      doc: "After this silence a node gives a sign of life. Where a protocol's own keepAlive, maxAge or heartbeat is set, that holds.",
+      doc: "Heartbeat interval: the longest time without a report. A protocol's own keepAlive, maxAge or heartbeat takes precedence.",
       options: [
-        { type: "choice", doc: "A node may stay silent for ever.", options: ["off"] },
-        { type: "quantity", dimension: "time", doc: "The longest silence.", minimum: 1_000_000 },
+        { type: "choice", doc: "No heartbeat.", options: ["off"] },
+        { type: "quantity", dimension: "time", doc: "The heartbeat interval.", minimum: 1_000_000 },
       ],
       default: silence,
       source,
@@ -27,8 +27,12 @@ function times<const A extends string, const S extends string>(apart: A, silence
 
 const reportings = {
   own: {
-    summary: "Times of your own.",
-    parameters: times("0 s", "1 h", "own choice: the longest silence is that of Zigbee2MQTT, and changes go at once"),
+    summary: "Custom intervals.",
+    parameters: times(
+      "0 s",
+      "1 h",
+      "own choice: the heartbeat interval is that of Zigbee2MQTT, and changes are sent at once",
+    ),
   },
   zigbee2mqtt: {
     summary: "What Zigbee2MQTT asks of sensors of temperature, humidity, pressure and the like.",
@@ -47,7 +51,7 @@ const reportings = {
 /** `reporting`: the same for all protocols. */
 export const describedReporting = setting({
   type: "variant",
-  doc: "How often nodes speak, whatever their protocol: zigbee2mqtt, matter, or { apart: 10 s, silence: 1 h }.",
+  doc: "Reporting intervals for all protocols: zigbee2mqtt, matter, or { apart: 10 s, silence: 1 h }.",
   catalogue: reportings,
   default: "own",
 });

@@ -13,24 +13,24 @@ import { describeTopology } from "./describe-topology.ts";
 /** The settings of `verdict`: by what a sweep compares protocols. */
 const describedVerdict = setting({
   type: "group",
-  doc: "By what a sweep compares protocols. It changes no simulation, and a single run leaves it aside.",
+  doc: "The criteria by which a sweep compares protocols. They change no simulation, and a single run ignores them.",
   optional: true,
   members: {
     by: {
       type: "choice",
-      doc: "The energy of all nodes together, or how long batteries last: the first to be empty, and where those last equally long, half of them.",
+      doc: "Total energy of all nodes, or network lifetime: time to first node death, with ties broken by the median node.",
       options: ["energy", "battery-life"],
       default: "battery-life",
       source: "own choice: what owners of sensors notice",
     },
     mayMiss: {
       type: "one-of",
-      doc: "Share of the alarms that a protocol may miss. Left out: 2 % more than the most attentive one misses, and no more than 10 %.",
+      doc: "Reliability target: the share of alarms that a protocol may miss. Left out: 2 % more than the best protocol misses, and no more than 10 %.",
       options: [
         { type: "quantity", dimension: "fraction", doc: "This share.", minimum: 0 },
         {
           type: "choice",
-          doc: "2 % more than the most attentive one misses, however much that is.",
+          doc: "2 % more than the best protocol misses, however much that is.",
           options: ["as-the-best"],
         },
       ],
@@ -42,10 +42,10 @@ const describedVerdict = setting({
 /** The setting of `routing`: how nodes find their way to a gateway. */
 const describedRouting = setting({
   type: "choice",
-  doc: "How nodes find their way to a gateway. known: from the start, for good and for nothing; rpl: they find another parent when theirs fails, and pay for RPL's messages.",
+  doc: "Routing to the gateway. known: static routes, at no cost; rpl: nodes choose another parent when theirs fails, and RPL's control traffic is counted.",
   options: ["known", "rpl"],
   default: "known",
-  source: "own choice: as in the published comparisons; an assumption says so with every result",
+  source: "own choice: as in the published comparisons; every result lists it as an assumption",
 });
 
 /** The top-level settings, except those whose keys are free (`protocols`, `sweep`, `repeat`). */
@@ -57,14 +57,14 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
     description: { type: "text", doc: "More about it: the question, the assumptions.", optional: true },
     seed: {
       type: "text",
-      doc: "Decides all chance: the same seed, the same world.",
+      doc: "Seeds all RNG streams: the same seed gives the same run.",
       default: "1",
       source: "own definition",
     },
     duration: {
       type: "quantity",
       dimension: "time",
-      doc: "How long the world runs. Left out: as long as the sensor's series, where it has an end.",
+      doc: "Simulated time. Left out: as long as the sensor's series, where it has an end.",
       exclusiveMinimum: 0,
       optional: true,
     },
@@ -91,7 +91,7 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
     },
     tieShuffle: {
       type: "integer",
-      doc: "Draws another order of simultaneous events of different nodes, to find results that depend on it. Left out: by node.",
+      doc: "Shuffles the order of simultaneous events of different nodes, to find results that depend on it. Left out: by node.",
       minimum: 0,
       optional: true,
     },
@@ -106,15 +106,15 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
     channel: describedChannel,
     security: {
       type: "choice",
-      doc: "What is encrypted and authenticated, for all protocols alike. link: each frame, on each hop; tls: from end to end, with a handshake before the first word.",
+      doc: "What is encrypted and authenticated, for all protocols alike. link: each frame, on each hop; tls: from end to end, with a handshake before the first message.",
       options: ["none", "link", "tls"],
       default: "none",
-      source: "own choice: as in the published comparisons; an assumption says so with every result",
+      source: "own choice: as in the published comparisons; every result lists it as an assumption",
     },
     routing: describedRouting,
     battery: {
       type: "variant",
-      doc: "The battery of each node that nodes.groups gives no other; gateways run on mains power.",
+      doc: "The battery of each node, unless nodes.groups overrides it; gateways run on mains power.",
       catalogue: catalogues.batteries as C["batteries"],
       default: "linear",
     },

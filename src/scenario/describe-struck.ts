@@ -11,11 +11,11 @@ const PARTS = ["all", "relays", "main-relay", "leaves", "gateways"] as const;
 
 const region = {
   type: "group",
-  doc: "All nodes in a place, gateways among them: { near: node-3, within: 20 m }, or { x: [0 m, 30 m], y: [0 m, 30 m] }.",
+  doc: "All nodes in a region, gateways among them: { near: node-3, within: 20 m }, or { x: [0 m, 30 m], y: [0 m, 30 m] }.",
   members: describe({
     near: {
       type: "one-of",
-      doc: "The middle of a circle.",
+      doc: "The centre of a circle.",
       options: [
         nodeName,
         { type: "list", doc: "A point, [x, y].", of: coordinate, minimumLength: 2, maximumLength: 2 },
@@ -31,7 +31,7 @@ const region = {
 export const struck = describe({
   who: {
     type: "one-of",
-    doc: "Whom it may strike: all nodes with a sensor, those that relay for others, the one of these on which most nodes depend, those that do not relay, the gateways, these, one by its name, or all in a place.",
+    doc: "The nodes it may affect: all sensing nodes, relays, the relay on which most nodes depend, leaves, gateways, a list of nodes, one node by name, or all in a region.",
     options: [
       { type: "choice", doc: "A part of the network.", options: PARTS },
       theseNodes,
@@ -43,18 +43,18 @@ export const struck = describe({
   },
   pick: {
     type: "one-of",
-    doc: "How many of them it strikes each time, drawn by the seed: a number, or a share such as 5 %. Left out: all of them.",
+    doc: "How many of them it affects each time, chosen at random: a number, or a share such as 5 %. Left out: all of them.",
     options: [
-      { type: "integer", doc: "So many.", minimum: 1 },
+      { type: "integer", doc: "This many.", minimum: 1 },
       { type: "quantity", dimension: "fraction", doc: "This share of them.", exclusiveMinimum: 0, maximum: 0.99 },
     ],
     optional: true,
   },
   at: {
     type: "one-of",
-    doc: "When it happens. Left out: by chance, see `every`.",
+    doc: "When it happens. Left out: at random times, see `every`.",
     options: [
-      { type: "quantity", dimension: "time", doc: "So long after the start of the run.", minimum: 0 },
+      { type: "quantity", dimension: "time", doc: "This long after the start of the run.", minimum: 0 },
       {
         type: "text",
         doc: "At this date and time, 2026-12-14 22:00, of the log that sensors play; without one, of the scenario (`epoch`).",
@@ -65,13 +65,13 @@ export const struck = describe({
   every: {
     type: "quantity",
     dimension: "time",
-    doc: "It happens by chance, on average once in this time: `pick: 1, every: 30 d` is one node a month.",
+    doc: "It happens at random times, on average once in this time: `pick: 1, every: 30 d` is one node a month.",
     exclusiveMinimum: 0,
     optional: true,
   },
   recovery: {
     type: "choice",
-    doc: "`ignored`: how long the network takes to recover is not measured from its end. Left out: it is.",
+    doc: "`ignored`: recovery time is not measured for this fault. Left out: it is.",
     options: ["ignored"],
     optional: true,
   },

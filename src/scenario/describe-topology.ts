@@ -50,7 +50,7 @@ const switched = describe({
   },
   roundTrip: {
     type: "one-of",
-    doc: "Time for a short message there and back: fixed, or between [shortest, longest], where long ones are rare. Left out: the network's.",
+    doc: "Round-trip time of a short message: fixed, or between [shortest, longest], where long ones are rare. Left out: the network's.",
     options: [
       { type: "quantity", dimension: "time", doc: "The same for every message.", minimum: 0 },
       {
@@ -71,14 +71,14 @@ const switched = describe({
   buffer: {
     type: "quantity",
     dimension: "size",
-    doc: "What the switch holds back for one machine; it drops the rest. Left out: the network's.",
+    doc: "Switch buffer per machine; excess packets are dropped. Left out: the network's.",
     minimum: 1538,
     optional: true,
   },
   timeout: {
     type: "quantity",
     dimension: "time",
-    doc: "How long TCP waits for an acknowledgement before it sends again.",
+    doc: "TCP retransmission timeout (RTO).",
     default: "200 ms",
     exclusiveMinimum: 0,
     source: "Linux, TCP_RTO_MIN; RFC 6298 (2.4) asks for 1 s",
@@ -93,7 +93,7 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
       parameters: describe({ latency, header }),
     },
     lossy: {
-      summary: "Takes time by its bit rate, loses frames, and sends lost unicast frames again.",
+      summary: "Takes time by its bit rate, loses frames, and retransmits lost unicast frames.",
       parameters: describe({
         latency,
         loss: {
@@ -119,7 +119,7 @@ export function describeLink<L extends VariantCatalogue>(losses: L) {
         header,
         retries: {
           type: "integer",
-          doc: "Retransmissions of a unicast frame before it is given up.",
+          doc: "Retransmissions of a unicast frame before it is dropped.",
           default: 3,
           minimum: 0,
           maximum: 255,
@@ -187,7 +187,7 @@ export function describeShared<L extends VariantCatalogue>(losses: L) {
 export function describeTopology<T extends VariantCatalogue, L extends VariantCatalogue>(topologies: T, losses: L) {
   return setting({
     type: "variant",
-    doc: "Who is linked with whom, as a graph (instead of positions). With a radio, the edges decide who hears whom.",
+    doc: "The links, as a graph (instead of positions). With a radio, the edges determine which nodes are in range.",
     catalogue: withMembers(topologies, describeShared(losses)),
     optional: true,
   });

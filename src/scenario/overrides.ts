@@ -108,7 +108,7 @@ function readAssignment(assignment: string): Override | ScenarioProblem[] {
   ];
   if (equals === -1) return problem(inWords(assignment), "path=value, such as nodes.count=10");
   if (!PATH.test(path) || path.includes("__proto__")) {
-    return problem(`the path ${inWords(path)}`, "names joined by points, such as nodes.count");
+    return problem(`the path ${inWords(path)}`, "names joined by dots, such as nodes.count");
   }
   const text = assignment.slice(equals + 1);
   const steps = path.split(/[.[]/u).map((step) => (step.endsWith("]") ? Number(step.slice(0, -1)) : step));

@@ -103,7 +103,7 @@ function compileNamed(name: string, entry: Compiled, kinds: readonly string[]): 
       const expected = `a kind: ${alternatives(kinds)}`;
       return Result.fail({
         expected,
-        hint: `the name is no kind, so say which with kind: …${meant ? `; ${meant}` : ""}`,
+        hint: `the name is not a kind, so specify one with kind: …${meant ? `; ${meant}` : ""}`,
       });
     },
     () => entry,

@@ -46,5 +46,5 @@ it("says what is wrong with what was asked", async () => {
   expect(other.stderr).toContain("Give a file that ends with .html");
   const short = await called("break-even", scenario, "--set", "duration=30s");
   expect(short.code).toBe(2);
-  expect(short.stderr).toContain("messages in this scenario, which are too few to tell what one costs.");
+  expect(short.stderr).toContain("messages in this scenario, too few to estimate the energy per message.");
 });

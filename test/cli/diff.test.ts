@@ -26,7 +26,7 @@ describe("diff", () => {
   it("says nothing of versions where this one wrote both", async () => {
     const { code, stdout } = await inFolder("diff", "./older", "./newer");
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^A is older, B is newer\.\n\nsend-all: the same throughout /);
+    expect(stdout).toMatch(/^A is older, B is newer\.\n\nsend-all: identical /);
   });
 
   it("says first that versions differ, and what has changed, and then compares the runs as this one does them", async () => {

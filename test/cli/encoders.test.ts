@@ -17,7 +17,7 @@ describe("resonance encoders", () => {
   it("tells what is missed and sent, and who labelled the pairs", async () => {
     const { code, stdout } = await called("encoders", "--encoder", "letter-grams");
     expect(code).toBe(0);
-    expect(stdout).toMatch(/^106 pairs of texts · 56 differ in meaning · 40 mean the same · messages of machines\n/);
+    expect(stdout).toMatch(/^106 pairs of texts · 56 differ in meaning · 40 mean the same · machine messages\n/);
     expect(stdout).toContain("A language model wrote and labelled these pairs.");
     expect(stdout).toMatch(/^letter-grams +binary +64 /m);
   });

@@ -117,7 +117,7 @@ describe("a description", () => {
     [{ streamID: 1 }, /unknown field "streamID"; did you mean streamId\?/],
     [{ streamId: 2 ** 32 }, /streamId is 4294967296; expected a whole number of 32 bits/],
     [{ frameSeq: -1 }, /frameSeq is -1/],
-    [{ frameSeq: 2 ** 53 }, /one above 2\^53 as a text/],
+    [{ frameSeq: 2 ** 53 }, /one above 2\^53 as a string/],
     [{ version: 2 }, /version is 2; expected 1/],
     [{ flags: 8 }, /flags is 8/],
     [{ flags: ["XCHACHA"] }, /give --key and --salt/],

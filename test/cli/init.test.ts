@@ -206,6 +206,6 @@ it("warns of an alarm that the column which is read never gets to", async () => 
   const init = (...flags: string[]) =>
     called("init", "scenarios/data/pump-vibration-sample.csv", "--alarm", ">7.1", ...flags);
   const { code, stderr } = await init();
-  expect([code, stderr]).toEqual([0, expect.stringMatching(/never get to your alarm: .* is 6\.9\..*--value all/)]);
+  expect([code, stderr]).toEqual([0, expect.stringMatching(/never reach your alarm limit: .* is 6\.9\..*--value all/)]);
   expect((await init("--value", "all")).stderr).not.toContain("never");
 });

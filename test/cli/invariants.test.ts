@@ -13,9 +13,9 @@ it("names the instant, the node, and how to look at it, with exit code 1", () =>
   const failure = Effect.runSync(Effect.flip(asItMust(resultOf([twice]), request, false)));
   expect(failure.exitCode).toBe(1);
   expect(failure.sentences).toEqual([
-    "mine, 03:12: node-3 was handed X twice. That breaks the rule that nothing is delivered, or sent, twice. It is the first of 17 such cases.",
+    "mine, 03:12: node-3 was handed X twice. This violates the invariant that nothing is delivered, or sent, twice. It is the first of 17 such cases.",
     "What happened there: resonance explain 'my mesh.yaml' --set 'duration=1 h' --set seed=7 --protocol mine --node node-3 --event 03:12",
-    "Every event from then on: resonance run 'my mesh.yaml' --seed 7 --set 'duration=1 h' --only mine --trace --trace-from '132 s' --out traced",
+    "Trace from that time: resonance run 'my mesh.yaml' --seed 7 --set 'duration=1 h' --only mine --trace --trace-from '132 s' --out traced",
   ]);
 });
 

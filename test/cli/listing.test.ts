@@ -71,7 +71,7 @@ describe("a listing", () => {
     expect(text).toContain("        none: Nothing.\n        some: Some.\n");
     const terse = described({ rate: { type: "integer", doc: "how many", default: 1, source: "own choice" } });
     expect(listingText({ thing: { summary: "A thing.", parameters: terse } }, 200)).toContain(
-      "How many. Default from:",
+      "How many. Source of the default:",
     );
   });
 

@@ -66,11 +66,11 @@ describe("MQTT on real sockets", () => {
     const waiting = mesh("node-1", "--set", port);
     const node = waiting.nodes[0];
     node.tell({ peers: NOBODY });
-    await waiting.until("it complains", () => node.complaints.includes("reaches no gateway at tcp://127.0.0.1:"));
+    await waiting.until("it complains", () => node.complaints.includes("cannot reach a gateway at tcp://127.0.0.1:"));
     expect(node.complaints).toContain("--streams");
     const serving = mesh("gateway", "--set", port);
     serving.nodes[0].tell({ peers: NOBODY });
     await serving.until("a state has come", () => serving.nodes[0].learnt > 0);
-    expect(node.complaints.match(/reaches no gateway/g)).toHaveLength(1);
+    expect(node.complaints.match(/cannot reach a gateway/g)).toHaveLength(1);
   });
 });

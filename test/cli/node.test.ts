@@ -189,7 +189,7 @@ describe("the map of peers", () => {
     [
       "to be a published program itself",
       () => neighboursIn(new Map(), planned("node-1"), requireEndpoint("published+udp://127.0.0.1:1")),
-      "start that program itself, or take published+ away",
+      "start that program itself, or remove published+",
     ],
     [
       "port 0",
@@ -241,7 +241,7 @@ describe("what a node says", () => {
     report.told("node-2", "x".repeat(10_000));
     report.ended(counts);
     expect(out.lines).toEqual([
-      "1970-01-01T00:00:00.000Z node-1 speaks, at its sample 5\n",
+      "1970-01-01T00:00:00.000Z node-1 publishes sample 5\n",
       "1970-01-01T00:00:01.000Z node-2: 50.25 Hz, 1 hop\n",
       "1e+300 ms node-2: something\n",
       "1970-01-01T00:00:00.000Z a55 [2Jff65f: “A cat is walking”, 1 hop\n",
@@ -249,7 +249,7 @@ describe("what a node says", () => {
       `node-2 ${"x".repeat(393)}…\n`,
     ]);
     expect(aside.lines.join("")).toBe(
-      "node-1: messages sent 1, states learnt 2, frames out 3 (4 B), frames in 5 (6 B), duplicate 7, stranger 8.\n",
+      "node-1: messages sent 1, states received 2, frames out 3 (4 B), frames in 5 (6 B), duplicate 7, stranger 8.\n",
     );
   });
 

@@ -31,7 +31,7 @@ describe("progress", () => {
     progress.clear();
     expect(written).toHaveLength(12);
     expect(written[1]).toBe("\r\u001b[K10 %");
-    expect(written.at(-2)).toBe("\r\u001b[Kdrawing the page");
+    expect(written.at(-2)).toBe("\r\u001b[Krendering the page");
     expect(written.at(-1)).toBe("\r\u001b[K");
   });
 
@@ -41,11 +41,11 @@ describe("progress", () => {
       progressOn(stream, () => 0).show({ name: "building", nodes });
       return written.join("");
     };
-    expect(shownOn(true, undefined)).toBe("\r\u001b[Kbuilding the world");
-    expect(shownOn(true, 12)).toBe("\r\u001b[Kbuilding a world of 12 nodes");
+    expect(shownOn(true, undefined)).toBe("\r\u001b[Kbuilding the network");
+    expect(shownOn(true, 12)).toBe("\r\u001b[Kbuilding a network of 12 nodes");
     expect(shownOn(false, undefined)).toBe("");
     expect(shownOn(false, 10_000)).toBe("");
-    expect(shownOn(false, 100_000)).toBe("Now building a world of 100,000 nodes.\n");
+    expect(shownOn(false, 100_000)).toBe("Now building a network of 100,000 nodes.\n");
   });
 
   it.each([true, false])("does not take the time of building for that of the runs (terminal: %s)", (isTTY) => {

@@ -38,7 +38,7 @@ describe("replay --verify", () => {
     const { code, stdout, stderr } = await replayed(others(), "--verify");
     expect(code).toBe(1);
     expect(stdout).toMatch(/^deadband {2}[0-9a-f]{16} {2}was 0123456789abcdef$/m);
-    expect(stderr).toContain("deadband gave another digest.\n");
+    expect(stderr).toContain("deadband gave a different digest.\n");
     expect(stderr).toContain(
       `stored by the same version, ${VERSION}: please report it, unless you changed the program`,
     );
@@ -63,7 +63,7 @@ describe("replay --verify", () => {
   it("says that a newer version wrote the folder", async () => {
     const newer = `${out} was written by resonance-sim 99.0.0, which is newer than this one, ${VERSION}: results may differ.\n`;
     const differing = await replayed({ version: "99.0.0", ...others() }, "--verify");
-    expect(differing).toMatchObject({ code: 1, stderr: `deadband gave another digest.\n${newer}` });
+    expect(differing).toMatchObject({ code: 1, stderr: `deadband gave a different digest.\n${newer}` });
     expect((await replayed({ version: "99.0.0" }, "--verify")).stderr).toMatch(`${newer}The digests still agree`);
   });
 

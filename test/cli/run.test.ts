@@ -100,7 +100,7 @@ describe("run", () => {
   it("shuffles simultaneous events only when asked, says so, and runs the same again from its result folder", async () => {
     const out = join(temporary.folder, "shuffled");
     const shuffled = await called("run", file, "--json", "--out", out, "--set", "tieShuffle=7");
-    const sentence = "Simultaneous events of different nodes come in an order drawn by tieShuffle 7, not by node.";
+    const sentence = "Simultaneous events of different nodes are ordered randomly by tieShuffle 7, not by node.";
     expect(result(shuffled.stdout).assumptions).toContain(sentence);
     expect(result(again(file)).assumptions).not.toContain(sentence);
     expect(readFileSync(join(out, "resolved.yaml"), "utf8")).toMatch(/^tieShuffle: 7$/m);

@@ -67,8 +67,8 @@ describe("trace", () => {
     expect(stdout).toMatch(/^What led to the last event at gateway, in deadband:\n/);
     const [, message] = /publishes (\S+),/.exec(stdout)!;
     const { stdout: told } = await ask("--protocol", "deadband", "--message", message);
-    expect(told).toMatch(new RegExp(`^How \\S+ learnt of ${message}, in deadband:\n.+: sample \\(event\\)\n`));
-    expect(told).toMatch(new RegExp(`gateway: learns of ${message} after \\d hops?\n`));
+    expect(told).toMatch(new RegExp(`^How \\S+ received ${message}, in deadband:\n.+: sample \\(event\\)\n`));
+    expect(told).toMatch(new RegExp(`gateway: receives ${message} after \\d hops?\n`));
   });
 
   it("is refused where it cannot tell whose trace is meant", async () => {

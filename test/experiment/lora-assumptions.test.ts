@@ -32,8 +32,8 @@ it("nothing is said of TCP, keep-alives or sleeping neighbours, which LoRa does 
 
 it("warns where chance places MeshCore's repeaters", () => {
   const warned = (settings: string) => runText(FIELD("lora", `{ meshcore: ${settings} }`)).warnings.join();
-  expect(warned("")).toContain("meshcore: 20 % of the nodes, drawn by chance, are repeaters");
-  expect(warned("{ repeaters: [node-1] }")).not.toContain("drawn by chance");
+  expect(warned("")).toContain("meshcore: 20 % of the nodes, chosen at random, are repeaters");
+  expect(warned("{ repeaters: [node-1] }")).not.toContain("chosen at random");
 });
 
 it("warns that CoAP's timeouts do not suit nodes that hear a gateway only after sending", () => {

@@ -107,7 +107,7 @@ describe("a message", () => {
 
   it("that takes several frames is said to, with the cure, before the run", () => {
     expect(built("radio.preset=DR0", resonance).warnings).toContainEqual(
-      "resonance: a message takes 3 frames of this radio, and is lost with any of them: take a faster radio.preset, or shorter messages.",
+      "resonance: a message takes 3 frames of this radio, and is lost with any of them: use a faster radio.preset, or shorter messages.",
     );
     expect(built("radio.preset=DR5", resonance).warnings.join()).not.toContain("frames of this radio");
   });
@@ -120,7 +120,7 @@ describe("a message", () => {
 
   it("comes with how long it lasts, and how often the law lets a node send it", () => {
     expect(built("radio.preset=DR0", resonance).protocols[0].notes.join()).toContain(
-      "is on the air for about 6.7 s a hop, so that a node may send one every 11 min on average.",
+      "is on the air for about 6.7 s per hop, so that a node may send one every 11 min on average.",
     );
   });
 });

@@ -24,7 +24,7 @@ describe("LoRaWAN beside a mesh", () => {
     // Beside messages, the network server's word to each node.
     expect(mqtt.metrics.framesOnAir - mqtt.metrics.transmissions).toBeGreaterThanOrEqual(10);
     expect(sendAll.metrics.energyJ).toBeGreaterThan(20 * mqtt.metrics.energyJ);
-    expect(warnings.join()).toContain("Devices of LoRaWAN sleep (mqtt), while nodes of a mesh always listen");
+    expect(warnings.join()).toContain("LoRaWAN devices sleep (mqtt), while mesh nodes always listen");
     expect(mqtt.notes.join()).toContain("spreading factor 7");
     expect(sendAll.notes.join()).not.toContain("spreading factor");
   });
@@ -60,7 +60,7 @@ describe("LoRaWAN beside a mesh", () => {
     const { plain, confirmed } = protocols;
     expect(plain.metrics.losses["duty-cycle"] ?? 0).toBe(0);
     expect(confirmed.metrics.losses["duty-cycle"]).toBeGreaterThan(500);
-    expect(warnings.filter((warning) => warning.includes("may send for a small part"))).toEqual([
+    expect(warnings.filter((warning) => warning.includes("duty-cycle limit"))).toEqual([
       expect.stringContaining("confirmed: "),
     ]);
   });

@@ -33,7 +33,7 @@ describe("a mixed plant", () => {
     const text = renderInShort(result).replace(/\s+/gu, " ");
     expect(text).toContain("The battery of a leaf is empty first. Sensors and other parts (nodes.draws) take");
     expect(result.assumptions.join("\n")).toContain("2 relays (board, battery); 2 leaves (battery, draws)");
-    expect(result.assumptions.join("\n")).toContain("2 of 4 nodes on batteries have none that are counted");
+    expect(result.assumptions.join("\n")).toContain("2 of 4 battery-powered nodes have none that are counted");
   });
 
   it("turns round where relays have the small cells", () => {

@@ -39,20 +39,20 @@ describe("what a node draws beside processor and radio", () => {
 
   it("is named with every answer, with its share, or as left out", () => {
     expect(aboutParts(runText(QUIET))).toEqual([
-      "What sensors, regulators, displays and other parts draw is not counted (nodes.draws): it shortens every life.",
+      "The current of sensors, regulators, displays and other parts is not counted (nodes.draws); it would shorten every lifetime.",
     ]);
     expect(aboutParts(run("[gps]"))).toEqual([
-      "Sensors and other parts (nodes.draws) take more than 99 % of the energy with lorawan: no protocol changes what they draw.",
+      "Sensors and other parts (nodes.draws) take more than 99 % of the energy with lorawan, independently of the protocol.",
     ]);
     expect(aboutParts(run("[gps]", ["protocols.send-all={}"]))).toEqual([
-      "Sensors and other parts (nodes.draws) take more than 99 % of the energy: no protocol changes what they draw.",
+      "Sensors and other parts (nodes.draws) take more than 99 % of the energy, independently of the protocol.",
     ]);
     const two = run("[5 uA]", ["protocols.send-all={}"]);
     const share = ({ energyByStateJ, energyJ }) => Math.round((100 * energyByStateJ.parts) / energyJ);
     const [quiet, loud] = ["lorawan", "send-all"].map((name) => share(two.protocols[name].metrics));
     expect(quiet).toBeGreaterThan(loud);
     expect(aboutParts(two)).toEqual([
-      `Sensors and other parts (nodes.draws) take from ${loud} % of the energy with send-all to ${quiet} % with lorawan: no protocol changes what they draw.`,
+      `Sensors and other parts (nodes.draws) take from ${loud} % of the energy with send-all to ${quiet} % with lorawan, independently of the protocol.`,
     ]);
   });
 

@@ -68,7 +68,7 @@ describe("advice in a program", () => {
   });
 
   it.each([
-    ["places.csv", "name,latitude,longitude\na,52.5,13.4\nb,52.6,13.4\n", "it is a list of places"],
+    ["places.csv", "name,latitude,longitude\na,52.5,13.4\nb,52.6,13.4\n", "it is a list of positions"],
     ["notes.csv", "no,table\nat,all\n", "notes.csv"],
   ])("says why there is none about %s", async (name, text, words) => {
     const error = await advise(temporary.write(name, text)).catch((error) => error);

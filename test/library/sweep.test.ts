@@ -50,7 +50,7 @@ describe("a sweep in a program", () => {
 
   it.each([
     [{ set: ["nods.count=3"] }, ScenarioError, "nods"],
-    [{ seeds: 0 }, QuestionError, "seeds has to be a whole number from 1 on."],
+    [{ seeds: 0 }, QuestionError, "seeds has to be a whole number of at least 1."],
     [{ workers: 1.5 }, QuestionError, "workers has to be"],
   ])("says what is wrong with %j", async (options, kind, words) => {
     const error = await sweep(file, { ...options, out: at("none") }).catch((error) => error);

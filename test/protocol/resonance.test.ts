@@ -55,7 +55,7 @@ describe("settings", () => {
     ]);
     expect(resonance.notes({ ...defaults, threshold: 1 }, context).join()).toContain("only first samples");
     expect(resonance.notes({ ...defaults, vector: "sparse" }, context).join()).toContain("at most 816 bytes");
-    expect(resonance.notes({ ...defaults, semanticDedup: 3 }, context).join()).toContain("silence another's");
+    expect(resonance.notes({ ...defaults, semanticDedup: 3 }, context).join()).toContain("suppress another's");
     const blind = oracleLabel.build({ dimensions: 384 }, { key, earlyRange: undefined });
     expect(resonance.notes(defaults, { ...context, encoder: blind }).join()).not.toContain("deadband");
   });

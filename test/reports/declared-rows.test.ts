@@ -99,7 +99,7 @@ const STORED = `In short
 Traffic
   samples taken: 96 | 96
   messages originated: 96 | 40
-  messages passed on: 0 | 0
+  messages forwarded: 0 | 0
   frames on air: 1,921 | 80
   of them repeated copies: 1,101 | 0
   bytes on air: 80,680 | 2,880
@@ -120,7 +120,7 @@ Delivery
   deliveries: 96 | 40
   expected deliveries: 96 | 40
   delivery ratio, %: 100.0 | 100.0
-  members reached of 1: 1 | 1
+  subscribers reached of 1: 1 | 1
   latency mean, ms: 87.00 | 3.458
   latency median, ms: 65.13 | 3.234
   latency p90, ms: 124.1 | 4.194
@@ -150,7 +150,7 @@ Cost of suppression
   anomalous samples: n/a | n/a
   anomalous samples not sent: n/a | n/a
   share of samples, %: n/a | n/a
-  events for members: 6 | 6
+  events × subscribers: 6 | 6
   missed events: 0 | 0
   share of events, %: 0 | 0
   false alarms: 0 | 0
@@ -158,12 +158,12 @@ Cost of suppression
   detection delay p99, ms: 123.5 | 4.194
   age of information mean, s: 148.8 | 494.3
   age of information p99, s: 297.0 | 1,706
-  age of wrong beliefs mean, µs: 2.675 | 0.007217
-  age of wrong beliefs p99, µs: 0 | 0
-  belief error, % of data range: 0.3624 | 3.683
-  time without belief, %: 0.001236 | 4.593e-5
-  beliefs out of tolerance: 11 | 30
+  AoII mean, µs: 2.675 | 0.007217
+  AoII p99, µs: 0 | 0
+  estimation error, % of data range: 0.3624 | 3.683
+  time without estimate, %: 0.001236 | 4.593e-5
+  estimates out of tolerance: 11 | 30
   not corrected by a message: 0 | 0
   corrected after median, ms: 119.0 | 3.234
   corrected after p99, ms: 125.6 | 4.514
-  taken for dead while alive: 0 | n/a`;
+  falsely declared dead: 0 | n/a`;

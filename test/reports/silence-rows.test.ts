@@ -34,29 +34,29 @@ const labels = (result: RunResult, title: string) =>
 describe("the price of silence", () => {
   it("has a row for every quantity that the sample defines", () => {
     const shown = labels(sample, "Cost of suppression").join();
-    for (const label of ["events for members", "false alarms", "detection delay p99", "age of information mean"])
+    for (const label of ["events × subscribers", "false alarms", "detection delay p99", "age of information mean"])
       expect(shown).toContain(label);
-    for (const label of ["age of wrong beliefs", "belief error", "not corrected by a message", "corrected after"])
+    for (const label of ["AoII", "estimation error", "not corrected by a message", "corrected after"])
       expect(shown).toContain(label);
-    expect(shown).not.toContain("death noticed");
+    expect(shown).not.toContain("failure detection");
   });
 
   it("leaves out what no protocol defines, rather than showing zeros", () => {
     const before = labels(resultOf({}), "Cost of suppression");
     expect(before.at(-1)).toBe("share of samples");
-    expect(labels(resultOf({ nrmse: 0 }), "Cost of suppression")).toEqual([...before, "belief error"]);
+    expect(labels(resultOf({ nrmse: 0 }), "Cost of suppression")).toEqual([...before, "estimation error"]);
   });
 
   it("tells of deaths where there were any", () => {
     const deathNoticeS = { count: 1, mean: 90, p50: 90, p90: 90, p99: 90, max: 90 };
     const shown = labels(resultOf({ unnoticedDeaths: 0, deathNoticeS }, 1), "Cost of suppression");
-    expect(shown).toContain("death noticed after median");
-    expect(shown).toContain("deaths unnoticed");
+    expect(shown).toContain("failure detection median");
+    expect(shown).toContain("deaths undetected");
   });
 
   it("comes first in short: missed events, or what was never sent where those are undefined", () => {
     expect(labels(sample, "In short").at(-1)).toBe("missed events");
-    expect(labels(resultOf({}), "In short").at(-1)).toBe("windows passed in silence");
-    expect(labels(resultOf({ missedEvents: 0 }), "In short")).not.toContain("windows passed in silence");
+    expect(labels(resultOf({}), "In short").at(-1)).toBe("windows without a message");
+    expect(labels(resultOf({ missedEvents: 0 }), "In short")).not.toContain("windows without a message");
   });
 });

@@ -82,7 +82,7 @@ describe("the table", () => {
     const section = table.slice(table.indexOf("Set-up: joins, handshakes, anchors and probes"));
     expect(cells(section, "bytes on air")).toEqual(["30,000", "n/a", "0"]);
     expect(cells(section, "share of all bytes, %")).toEqual(["25.00", "0"]);
-    expect(cells(section, "a node took, max, s")).toEqual(["30.00", "n/a", "n/a"]);
+    expect(cells(section, "alignment time max, s")).toEqual(["30.00", "n/a", "n/a"]);
     expect(section).not.toContain("residual max");
   });
 
@@ -107,7 +107,7 @@ describe("the table", () => {
     };
     expect(table(1, 10)).not.toMatch(/spread|10 % dead|audience members|noted: (duplicate|forwarded)/);
     expect(table(2, 11)).toMatch(/spread median[\s\S]*10 % dead/);
-    expect(table(2, 11)).toContain("members reached of 2");
+    expect(table(2, 11)).toContain("subscribers reached of 2");
     expect(table(1, 10)).toContain("noted: suppressed");
   });
 

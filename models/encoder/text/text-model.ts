@@ -33,7 +33,7 @@ const projection = setting({
 const numbers = setting({
   type: "boolean",
   optional: true,
-  doc: "Whether numbers belong to what a text means. false: texts that differ in numbers alone are the same, so that neither a new reading nor the number of a machine is news; codes such as E218 stay. Left out: they do.",
+  doc: "Whether numbers belong to what a text means. false: texts that differ in numbers alone are the same, so that neither a new reading nor the number of a machine counts as a change; codes such as E218 stay. Left out: they do.",
 });
 
 const backend = setting({

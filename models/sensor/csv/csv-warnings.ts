@@ -66,7 +66,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceFacts): 
   }
   const many = (outOfOrder.count + alike.count) * 10 > rows.timesUs.length;
   const isUnexplained = many && rows.nodes === undefined && rows.likelyNodeColumn === undefined;
-  const ask = isUnexplained ? " If the file holds several nodes, node: names the column that tells them apart." : "";
+  const ask = isUnexplained ? " If the file holds several nodes, node: names the column that identifies them." : "";
   if (restarts.count > 0)
     warnings.push(
       `${fileName}: the time begins again at ${restarts}, as after a restart of the logger; it goes on from the ${noun} before.`,
@@ -84,7 +84,7 @@ function rowWarnings({ fileName, rows, recordings, traces, noun }: TraceFacts): 
   if (rows.likelyNodeColumn !== undefined) {
     const { name, texts } = rows.likelyNodeColumn;
     warnings.push(
-      `${fileName}: the column ${quoted(name)} seems to tell ${texts} nodes apart, and all rows are taken for one node's; if so, write sensor.node: ${name}.`,
+      `${fileName}: the column ${quoted(name)} seems to identify ${texts} nodes, and all rows are taken for one node's; if so, write sensor.node: ${name}.`,
     );
   }
   const unheard = rows.nodeNames?.filter((_, n) => traces[n]?.timesUs.length === 0) ?? [];

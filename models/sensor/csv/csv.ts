@@ -17,7 +17,7 @@ const NAB = "column names of the Numenta Anomaly Benchmark (A. Lavin, S. Ahmad, 
 export const csvParameters = describe({
   file: {
     type: "file",
-    doc: "Table of readings as text, such as CSV. How it is written is found out, unless format says it.",
+    doc: "Table of readings as text, such as CSV. Its format is detected unless format is given.",
   },
   timestamp: {
     type: "text",
@@ -34,7 +34,7 @@ export const csvParameters = describe({
   node: {
     type: "text",
     optional: true,
-    doc: "Column that tells nodes apart. Without it every node has the whole file, each turned by another share of its length.",
+    doc: "Column that identifies the node. Without it every node has the whole file, each with a different cyclic offset.",
   },
   format: {
     type: "group",
@@ -50,7 +50,7 @@ export const csvParameters = describe({
   truth: {
     type: "group",
     optional: true,
-    doc: "What counts as news in a series without windows: a move from the held state that stays on its side for the hold time.",
+    doc: "What counts as an event in a series without windows: a move from the held state that stays on its side for the hold time.",
     members: {
       change: {
         type: "quantity",

@@ -44,7 +44,7 @@ const parameters = describe({
   event: {
     type: "text",
     optional: true,
-    doc: "Column that says what was wrong. Rows in a row with the same are one event; empty, 0, no, none, normal, ok, notice, info and debug mean nothing.",
+    doc: "Column of event labels. Consecutive rows with the same label are one event; empty, 0, no, none, normal, ok, notice, info and debug mean nothing.",
   },
   node: csvParameters.node,
   format: csvParameters.format,

@@ -29,7 +29,7 @@ export const machineParameters = describe({
     minimum: 0,
     maximum: 1,
     default: 0.5,
-    doc: "Chance that a message says the same in other words. Otherwise it repeats the wording of the matter's first message.",
+    doc: "Probability that a message is a paraphrase. Otherwise it repeats the wording of the topic's first message.",
     source: "own choice: half of the messages; 0 is a machine with fixed texts, 1 a person who never repeats a phrase",
   },
 });

@@ -25,7 +25,7 @@ const parameters = describe({
   event: {
     type: "text",
     optional: true,
-    doc: "Column that says what a message is about, such as a number of the incident. Messages in a row about the same are one event; empty, 0, no, none, normal, ok, notice, info and debug mean nothing that matters. A mere priority, such as high, makes one event of different faults in a row, unless more than two hours lie between them.",
+    doc: "Column with the topic of a message, such as a number of the incident. Consecutive messages on the same topic are one event; empty, 0, no, none, normal, ok, notice, info and debug mean nothing that matters. A mere priority, such as high, makes one event of different faults in a row, unless more than two hours lie between them.",
   },
   eventValues: {
     type: "list",

@@ -22,7 +22,7 @@ export function batchUs({
 }): number | undefined {
   if (batch !== "off" && !tellsTime(formOf(payload)))
     throw new ProtocolSettingError(
-      "readings that travel together have to say when they were taken, and a bare number does not",
+      "batched readings need timestamps, and a bare number has none",
       ["batch"],
       `write payload: ${payload === "float" ? "binary" : "compact"}, or batch: off`,
     );
@@ -48,5 +48,5 @@ export function batchNotes(
   const what = isSymbolic(context) ? "Samples" : "Readings";
   const wait = `${what} wait up to ${batch / US_PER_S} s to travel together, or until ${full}.`;
   if (context.alarmOf === undefined) return [wait];
-  return [`${wait} They go at once with one by which the audience learns that an alarm has begun or is over.`];
+  return [`${wait} They are sent at once when a reading enters or leaves an alarm.`];
 }

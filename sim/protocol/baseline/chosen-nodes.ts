@@ -10,7 +10,7 @@ export function chosenNodes<const D extends string>(doc: string, usual: D, sourc
       {
         type: "quantity",
         dimension: "fraction",
-        doc: "This share of all nodes, drawn by chance.",
+        doc: "This share of all nodes, chosen at random.",
         minimum: 0,
         maximum: 1,
       },

@@ -6,12 +6,12 @@ import { ProtocolSettingError } from "../mesh/protocol-model.ts";
 import { choiceOf, chosenNodes } from "./chosen-nodes.ts";
 import { Recurrence, randomGap } from "./recurrence.ts";
 
-const OWN = "own choice: what people write is no part of a comparison, unless it is asked for";
+const OWN = "own choice: user messages are not part of a comparison unless requested";
 
 /** Settings that all meshes have alike. */
 export const MESSAGE_PARAMETERS = describe({
   to: { type: "text", names: "node", optional: true, doc: "The node that the messages are for." },
-  from: chosenNodes("Nodes at which somebody writes them.", "100 %", OWN),
+  from: chosenNodes("Nodes at which users write them.", "100 %", OWN),
   every: setting({
     type: "one-of",
     doc: "How often each of them sends one.",
@@ -38,7 +38,7 @@ export const MESSAGE_FACTS = {
   "message-sent": "a direct message was written",
   "message-arrived": "a direct message came to the node that it was for",
   "message-repeated": "the sender of a direct message sent it once more",
-  "message-acknowledged": "the sender of a direct message learnt that it had arrived",
+  "message-acknowledged": "the sender of a direct message received its acknowledgement",
 } as const;
 
 const US_PER_S = 1e6;
@@ -128,7 +128,7 @@ export function correspondenceOf(
   }
   if (to === undefined)
     throw new ProtocolSettingError(
-      "these messages are for nobody",
+      "these messages have no destination",
       ["messages"],
       "name a node: { to: roof, every: 1 h }",
     );

@@ -54,7 +54,7 @@ export function deadbandNotes(
   { sensorUnit, texts, quantities }: Symbols & Pick<ProtocolContext, "sensorUnit">,
 ): readonly string[] {
   if (delta === undefined) return [];
-  if (texts !== undefined) return ["A text is published when its hash is another than that of the last one published."];
+  if (texts !== undefined) return ["A text is published when its hash differs from that of the last one published."];
   if (quantities !== undefined) {
     const bands = quantities.all.map(({ name, unit, range: [low, high] }) => {
       return `${name} ${Number((delta * (high - low)).toPrecision(3))}${unit === "" ? "" : ` ${unit}`}`;

@@ -19,7 +19,7 @@ const heartbeat = {
 export function reportCatalogue<const U extends Partial<Quantity>>(usual: U) {
   return {
     clock: {
-      summary: "The newest reading is sent by the clock, whatever it is, as the firmware does.",
+      summary: "The newest reading is sent periodically, whatever its value, as the firmware does.",
       parameters: describe({
         interval: {
           type: "quantity",

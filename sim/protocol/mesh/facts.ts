@@ -4,11 +4,11 @@ export type Facts = { readonly [fact: string]: string };
 /** What any code that passes messages on notes. */
 export const FORWARDING_FACTS = {
   duplicate: "a message seen before was heard again",
-  forwarded: "a message was passed on",
+  forwarded: "a message was forwarded",
   malformed: "bytes arrived that do not decode",
-  "not-routed": "there was no way towards the destination",
-  "ttl-expired": "a message was accepted but not forwarded, because its hops were used up",
-  withheld: "a message was not passed on though it had hops left, because the forwarding strategy decided so",
+  "not-routed": "there was no route to the destination",
+  "ttl-expired": "a message was accepted but not forwarded, because its hop limit was reached",
+  withheld: "a message was not forwarded though it had hops left, because the forwarding strategy decided so",
 } as const satisfies Facts;
 
 /** Of queues that may be full. */
@@ -21,5 +21,5 @@ export const CROWDED_OUT_FACT = {
 
 /** Noted by the network itself, whatever the protocol. */
 export const NETWORK_FACTS = {
-  "too-long": "a message was dropped because no packet of the network holds it",
+  "too-long": "a message was dropped because it does not fit into a packet",
 } as const satisfies Facts;

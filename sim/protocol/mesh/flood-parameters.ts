@@ -22,7 +22,7 @@ export const floodParameters = describe({
   },
   forward: {
     type: "variant",
-    doc: "How gossip passes a message on; along a tree there is nothing to choose.",
+    doc: "How gossip forwards a message; along a tree there is nothing to choose.",
     catalogue: forwardCatalogue,
     default: "flood",
   },
@@ -36,17 +36,17 @@ export const floodParameters = describe({
   },
   seenCache: {
     type: "integer",
-    doc: "Messages that a node remembers in order to drop copies; the least recently used is forgotten.",
+    doc: "Messages that a node caches to drop duplicates; the least recently used is evicted.",
     minimum: 1,
     default: 4096,
     source: "own choice: far above the messages that travel at one time",
   },
   heartbeat: {
     type: "one-of",
-    doc: "Whether a node that has been silent for this long sends its last state again. Left out: after reporting.silence.",
+    doc: "Whether a node repeats its last state as a heartbeat after this long without a message. Left out: after reporting.silence.",
     options: [
-      { type: "choice", doc: "A node may stay silent for ever.", options: ["off"] },
-      { type: "quantity", dimension: "time", doc: "The longest silence.", exclusiveMinimum: 0 },
+      { type: "choice", doc: "No heartbeat.", options: ["off"] },
+      { type: "quantity", dimension: "time", doc: "The heartbeat interval.", exclusiveMinimum: 0 },
     ],
     optional: true,
   },

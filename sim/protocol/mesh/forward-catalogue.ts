@@ -3,13 +3,13 @@ import { describe } from "../../base/parameters.ts";
 
 /** The strategies that a scenario may name. A new one is one entry here and one case in {@link relayFor}. */
 export const forwardCatalogue = {
-  flood: { summary: "Every node passes on every message once, to everyone.", parameters: describe({}) },
+  flood: { summary: "Every node forwards every message once, to everyone.", parameters: describe({}) },
   probabilistic: {
-    summary: "Every node passes on with a probability.",
+    summary: "Every node forwards with a probability.",
     parameters: describe({
       probability: {
         type: "number",
-        doc: "Probability that a received message is passed on; a node's own messages are always sent.",
+        doc: "Probability that a received message is forwarded; a node's own messages are always sent.",
         minimum: 0,
         maximum: 1,
         default: 0.6,
@@ -18,11 +18,11 @@ export const forwardCatalogue = {
     }),
   },
   counter: {
-    summary: "A node waits, and stays silent where it hears enough copies meanwhile.",
+    summary: "A node waits, and cancels forwarding if it hears enough copies meanwhile.",
     parameters: describe({
       threshold: {
         type: "integer",
-        doc: "Copies heard, the first included, from which on a node stays silent.",
+        doc: "Copies heard, the first included, at which a node cancels forwarding.",
         minimum: 2,
         default: 3,
         source: "S.-Y. Ni et al., The broadcast storm problem in a mobile ad hoc network, MobiCom 1999: 3 or 4",
@@ -38,7 +38,7 @@ export const forwardCatalogue = {
     }),
   },
   fanout: {
-    summary: "Every node passes on to a few neighbours, drawn anew for each message. Over links only.",
+    summary: "Every node forwards to a few neighbours, drawn anew for each message. Over links only.",
     parameters: describe({
       peers: {
         type: "integer",

@@ -39,7 +39,7 @@ export function thresholdNotes(
 ): readonly string[] {
   if (texts !== undefined)
     return [
-      `A text is sent when its vector is farther than ${threshold} from that of the last one sent. Receivers are taken to know the ${texts.texts.length} texts that there are, and understand a vector as the nearest of them: one that nobody foresaw could not be read.`,
+      `A text is sent when its vector is farther than ${threshold} from that of the last one sent. Receivers are assumed to know all ${texts.texts.length} texts, and decode a vector as the nearest of them; an unforeseen text could not be decoded.`,
     ];
   if (quantities !== undefined) {
     const count = quantities.all.length;

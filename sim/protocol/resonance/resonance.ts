@@ -198,7 +198,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
     `A state travels as a vector of ${most}${packings[vector].byteLength(dimensions, dimensions)} bytes (${vector}).`,
     ...thresholdNotes(settings.threshold, encoder, context),
     routeNote("States", settings, context),
-    ...(semanticDedup > 0 ? ["Semantic dedup lets one node's alarm silence another's."] : []),
+    ...(semanticDedup > 0 ? ["Semantic dedup lets one node's alarm suppress another's."] : []),
     ...(framing === "v-frame"
       ? [`An event in its V-Frame takes about ${eventBytes} bytes${frames > 1 ? `, in ${frames} fragments` : ""}.`]
       : []),

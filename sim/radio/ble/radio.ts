@@ -8,7 +8,7 @@ import { SCAN } from "./spec.ts";
 
 export const ble = defineRadio({
   summary:
-    "Bluetooth LE as beacons use it, such as RuuviTags and Xiaomi's thermometers: short advertisements, and who listens hears them.",
+    "Bluetooth LE as beacons use it, such as RuuviTags and Xiaomi's thermometers: short advertisements, which any scanner in range can receive.",
   source: "Bluetooth Core Specification 5.4, volume 6, parts A and B; zephyrproject-rtos/zephyr, subsys/bluetooth",
   parameters,
   build: () => layer,

@@ -16,7 +16,7 @@ export const parameters = describe({
     default: 3,
     minimum: 1,
     maximum: 255,
-    source: "own choice: nobody acknowledges a beacon, and Bluetooth mesh sends three times too",
+    source: "own choice: beacons are not acknowledged, and Bluetooth mesh sends three times too",
   },
   interval: {
     type: "quantity",
@@ -31,14 +31,14 @@ export const parameters = describe({
   scan: {
     type: "choice",
     options: ["gateways", "relays"],
-    doc: "who listens. gateways: they alone, as for beacons; relays: every node that may pass on what others send, as in a mesh. Left out: gateways; relays where some nodes are on the mains",
+    doc: "which nodes scan. gateways: they alone, as for beacons; relays: every node that may forward messages, as in a mesh. Left out: gateways; relays where some nodes are mains-powered",
     default: "gateways",
     source: "own choice: as thermometers and other beacons do",
   },
   scanInterval: {
     type: "quantity",
     dimension: "time",
-    doc: "the time after which who listens goes on to the next of the three channels",
+    doc: "the time after which a scanner moves to the next of the three channels",
     default: "30 ms",
     minimum: 2500,
     maximum: 10_240_000,

@@ -26,14 +26,14 @@ export function aboutIeee802154({
 
 /** What a sender that keeps step with its neighbours is spared. */
 const SHORTER_GUARD =
-  " Unicast frames between nodes in step begin by that step's guard, not by radio.listening.guard, which favours protocols that keep step.";
+  " Unicast frames between phase-locked nodes use the guard time of phase locking, not radio.listening.guard, which favours protocols with phase locking.";
 
 /** For how long, by how phases come about. */
 const BROADCAST_REPEATED = {
   independent: "for a whole interval",
-  locked: "for the spread of the common wake-up, and what keeps nodes in step costs nothing here",
+  locked: "for the spread of the common wake-up, and synchronisation costs nothing here",
   steered:
-    "for a whole interval, or around one check where the protocol keeps nodes in step, whose beacons are on the air and counted; time stamps of beacons err by no more than the clocks do",
+    "for a whole interval, or around one check where the protocol keeps nodes phase-locked, whose beacons are on the air and counted; time stamps of beacons err by no more than the clocks do",
 } as const;
 
 function aboutListening(policies: readonly ListeningSpec[]): string[] {
@@ -59,7 +59,7 @@ function aboutWindows(policy: Extract<ListeningSpec, { readonly kind: "csl" }> |
   if (policy === undefined) return [];
   const { periodUs, timeoutUs } = policy;
   return [
-    `Synchronised leaves (CSL) hear no broadcasts; every ${periodUs / 1000} ms they listen for their parent, the longer the older their last contact, and poll it before they have sent nothing for ${timeoutUs / 1e6} s; how they got in step at first costs nothing.`,
+    `Synchronised leaves (CSL) hear no broadcasts; every ${periodUs / 1000} ms they listen for their parent, the longer the older their last contact, and poll it before they have sent nothing for ${timeoutUs / 1e6} s; the initial synchronisation costs nothing.`,
   ];
 }
 

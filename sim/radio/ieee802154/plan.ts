@@ -104,7 +104,7 @@ function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Re
         "relays that listen, and a parent in reach of every leaf",
         isRelay
           ? `keep ${relays} here, and write \`leaves: ${settings.kind}\` for nodes that relay for no one`
-          : `parents lead to a gateway: add one (nodes.gateways), ${leaves === undefined ? "" : "put more nodes on the mains (nodes.mains), "}or place the nodes closer`,
+          : `parents lead to a gateway: add one (nodes.gateways), ${leaves === undefined ? "" : "make more nodes mains-powered (nodes.mains), "}or place the nodes closer`,
       );
     }
     if (settings.kind === "always-on") return ALWAYS_ON;
@@ -125,9 +125,9 @@ function sleepingOnMains({ listening, leaves }: RadioSettings): RadioError {
   const ofLeaves = listening.kind === "lpl" ? (leaves?.kind ?? "sleepy-leaf") : listening.kind;
   return new RadioError(
     ["listening"],
-    `${listening.kind}, while the nodes that relay are on the mains (nodes.mains)`,
+    `${listening.kind}, while the nodes that relay are mains-powered (nodes.mains)`,
     "always-on, which it is there where it is left out",
-    `write \`listening: always-on, leaves: ${ofLeaves}\`, which says how all others listen`,
+    `write \`listening: always-on, leaves: ${ofLeaves}\`, which sets the MAC mode of all others`,
   );
 }
 

@@ -45,7 +45,7 @@ function sleeping(leaves: unknown): unknown {
 
 export const ieee802154 = defineRadio({
   summary:
-    "IEEE 802.15.4 at 2.4 GHz (O-QPSK, 250 kbit/s, unslotted CSMA-CA): positions and path loss, or a topology, decide who hears whom.",
+    "IEEE 802.15.4 at 2.4 GHz (O-QPSK, 250 kbit/s, unslotted CSMA-CA): positions and path loss, or a topology, determine connectivity.",
   source: "IEEE Std 802.15.4-2006, 6.5, 7.5 and annex E; ns-3 3.37, lr-wpan",
   parameters,
   build: () => layer,

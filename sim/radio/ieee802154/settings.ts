@@ -81,7 +81,7 @@ const policies = {
       timeout: {
         type: "quantity",
         dimension: "time",
-        doc: "a node that has sent nothing for so long, less a second, polls its parent, so that their clocks stay in step (nodes.clockDrift); until then its windows get longer",
+        doc: "a node that has sent nothing for so long, less a second, polls its parent, so that their clocks stay synchronised (nodes.clockDrift); until then its windows get longer",
         default: "20 s",
         exclusiveMinimum: 1_000_000,
         maximum: 10_000_000_000,
@@ -94,7 +94,7 @@ const policies = {
 /** How nodes listen; gateways are always on. */
 export const listening = setting({
   type: "variant",
-  doc: "how nodes listen; gateways always do, and so do nodes on the mains (nodes.mains)",
+  doc: "MAC mode (duty cycling); gateways and mains-powered nodes (nodes.mains) always listen",
   default: "lpl",
   source: "own choice: an nRF52840 that always listens empties 2000 mAh in 13 days whatever it sends",
   catalogue: policies,
@@ -103,7 +103,7 @@ export const listening = setting({
 /** How nodes listen that relay for no one. */
 export const leaves = setting({
   type: "variant",
-  doc: "how nodes listen that relay for no other; left out: as all nodes or, where relays are on the mains (nodes.mains), as sleepy-leaf",
+  doc: "MAC mode of leaves, which do not relay; left out: as all nodes or, where relays are mains-powered (nodes.mains), as sleepy-leaf",
   optional: true,
   catalogue: policies,
 });
@@ -154,14 +154,14 @@ export const parameters = describe({
   },
   retries: {
     type: "integer",
-    doc: "how often a frame is sent again until it is acknowledged; left out: 7 among nodes that listen as lpl (Contiki), 15 elsewhere (OpenThread), and 3 with errorRule ns3. Frames for leaves that sleep go out for 4 of their polls or windows, whatever this says",
+    doc: "retransmissions of an unacknowledged frame; left out: 7 among nodes that listen as lpl (Contiki), 15 elsewhere (OpenThread), and 3 with errorRule ns3. Frames for leaves that sleep go out for 4 of their polls or windows, regardless of this setting",
     optional: true,
     minimum: 0,
     maximum: 15,
   },
   queue: {
     type: "integer",
-    doc: "frames that a node can queue; for each leaf that sleeps its parent can keep as many more. Gateways are Linux machines: they can queue 300, or as many as this says if that is more",
+    doc: "frames that a node can queue; for each leaf that sleeps its parent can keep as many more. Gateways are Linux machines: they can queue 300, or this many if that is more",
     default: 8,
     minimum: 1,
     maximum: 1024,

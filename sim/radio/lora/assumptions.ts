@@ -29,7 +29,7 @@ function aboutRates({ rateRange }: LoraSpec): string[] {
   if (rateRange === undefined) return [];
   const { slowest } = rateRange;
   return [
-    `Devices whose protocol has a network server (LoRaWAN) begin with spreading factor ${slowest} at full power, and it chooses from there on. Battery lives leave out what it costs to begin slowly.`,
+    `Devices whose protocol has a network server (LoRaWAN) begin with spreading factor ${slowest} at full power, and it chooses from there on. Lifetimes exclude the cost of this slow start.`,
   ];
 }
 
@@ -58,7 +58,7 @@ const ACCESS = {
 const DUTY_RULE = {
   allowance: "of each hour, also at once",
   hour: "of any hour",
-  silence: "of the time, by silence after each frame",
+  silence: "of the time, by an off time after each frame",
 } as const;
 
 function aboutDutyCycle({ dutyRule, shares, isPatient }: LoraSpec): string[] {

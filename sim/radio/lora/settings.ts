@@ -99,7 +99,7 @@ export const parameters = describe({
   dutyCycle: {
     type: "choice",
     options: ["hour", "allowance", "silence", "none"],
-    doc: "how nodes keep to the share of time that the region allows: by what they sent in the last hour, by an allowance for each hour, which may be spent at once, by silence after each frame, or not at all; left out: the last hour in meshes, and in LoRaWAN the allowance, as LoRaMac-node 4.7 has it",
+    doc: "how nodes enforce the region's duty-cycle limit: by what they sent in the last hour, by an allowance for each hour, which may be spent at once, by an off time after each frame, or not at all; left out: the last hour in meshes, and in LoRaWAN the allowance, as LoRaMac-node 4.7 has it",
     optional: true,
   },
   overLimit: {

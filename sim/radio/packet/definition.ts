@@ -97,7 +97,7 @@ export const SHARED = describe({
   leaves: {
     type: "choice",
     options: ["sleep", "listen"],
-    doc: "What nodes do that relay for nobody (nodes.mains, nodes.relays). All others listen all the time.",
+    doc: "Behaviour of leaves, which do not relay (nodes.mains, nodes.relays). All others listen all the time.",
     default: "sleep",
     source: "own choice",
   },

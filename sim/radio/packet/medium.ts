@@ -36,10 +36,10 @@ function assumptionsOf(spec: PacketSpec): readonly string[] {
     `${kind} is a packet radio of your own, on one channel at ${layer.frequencyHz / 1e6} MHz and ${spec.transmitPowerDbm} dBm, without a limit on its duty cycle. A frame has up to ${longestFrameBytes} bytes, ${spec.headerBytes} of them header, and lasts up to ${layer.airtimeUs(longestFrameBytes)} µs (${Math.round((8000 * longestFrameBytes) / layer.airtimeUs(longestFrameBytes))} kbit/s). Its currents come on top of the board's; the processor does no work for a frame.`,
     sensitivityDbm === undefined
       ? `A receiver follows a frame that begins ${captureDb} dB above noise (${layer.thermalNoiseDbm} dBm) and interference, and loses it with any wrong bit.`
-      : `A frame arrives if it is louder than ${sensitivityDbm} dBm, and stays ${captureDb} dB above noise and interference. No link is half good, unless channel.loss or topology.link.loss says so.`,
+      : `A frame arrives if it is stronger than ${sensitivityDbm} dBm, and stays ${captureDb} dB above noise and interference. Links have no partial loss unless channel.loss or topology.link.loss is set.`,
     `${listenBeforeTalk ? `Nodes back off and listen before they send, up to ${listenBeforeTalk.attempts} times` : "Nodes send without listening first"}. ${acknowledgements ? `A frame to one neighbour is acknowledged, or repeated up to ${acknowledgements.retries} times` : "No frame is acknowledged or repeated"}.`,
     sleeping === 0
       ? "All nodes listen whenever they do not send."
-      : `${sleeping} leaves sleep unless they have just sent. Nobody keeps frames for them: what comes while they sleep is lost, which favours protocols that send in one direction.`,
+      : `${sleeping} leaves sleep unless they have just sent. Frames are not buffered for them: what arrives while they sleep is lost, which favours protocols that send in one direction.`,
   ];
 }

@@ -46,7 +46,7 @@ const WIDTH = 100;
 
 const ALL = Number.POSITIVE_INFINITY;
 const ANSWERS_FILE = "answers.txt";
-const GUESSED = "What follows was simulated with that guess, and is no surer:";
+const GUESSED = "The results below rest on that guess:";
 
 /** The options that a mesh takes, as typed. */
 export interface TypedForMesh extends Typed {
@@ -57,7 +57,7 @@ export interface TypedForMesh extends Typed {
 export const advisedOfMesh = Effect.fnUntraced(function* (file: string, own: KnownMesh, typed: TypedForMesh) {
   const { deployment, timeS } = yield* givenOf(typed);
   const aside = FOR_LOGS.filter((name) => typed[name] !== undefined).map(optionOf);
-  if (aside.length > 0) yield* complain(`${aside.join(", ")}: for logs, and left aside for a mesh.`);
+  if (aside.length > 0) yield* complain(`${aside.join(", ")}: for logs only; ignored for a mesh.`);
   const { places: placesFile } = typed;
   const places = placesFile === undefined ? undefined : yield* placesIn(placesFile);
   const mesh = places === undefined ? own : joinedMesh(own, places);
@@ -101,7 +101,7 @@ export const advisedOfMesh = Effect.fnUntraced(function* (file: string, own: Kno
   const results = quoted(folder);
   yield* print(
     `All results on a page: ${program} report ${results}
-The same page, which can also simulate without asking for files: ${program} report ${results} --with-log
+The same page, which embeds the input files so that it can simulate: ${program} report ${results} --with-log
 To change something and run it again: ${program} sweep ${quoted(drafted)} --out ${results}
 `,
   );
@@ -123,7 +123,7 @@ function placesIn(file: string): Effect.Effect<KnownMesh, Failure> {
     mesh === undefined
       ? Effect.fail(
           wrongInput(
-            `--places ${file}: expected a file with the nodes' places, such as the output of meshtastic --info.`,
+            `--places ${file}: expected a file with the nodes' positions, such as the output of meshtastic --info.`,
           ),
         )
       : Effect.succeed(mesh),

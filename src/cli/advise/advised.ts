@@ -134,14 +134,14 @@ const QUESTIONS = {
   }),
   nodes: Prompt.String({
     message: "How many nodes will there be? (Enter: as many as in the log, or 8)",
-    validate: check((text) => /^[1-9]\d{0,5}$/.test(text.trim()), "a whole number from 1 on"),
+    validate: check((text) => /^[1-9]\d{0,5}$/.test(text.trim()), "a whole number of at least 1"),
   }),
   area: Prompt.String({
-    message: 'Over which area? (such as "120 m x 80 m"; Enter: 25 m from one to the next)',
+    message: 'Over which area? (such as "120 m x 80 m"; Enter: 25 m between nodes)',
     validate: check((text) => areaOf(text) !== undefined, 'two lengths such as "120 m x 80 m"'),
   }),
   sockets: Prompt.String({
-    message: "Are there sockets for nodes that relay? (yes or no; Enter: the answer covers both)",
+    message: "Can relay nodes be mains-powered? (yes or no; Enter: the answer covers both)",
     validate: check((text) => socketsOf(text) !== undefined, "yes or no"),
   }),
 } as const;

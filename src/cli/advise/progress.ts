@@ -5,9 +5,9 @@ import { progressLine } from "../progress.ts";
 
 const WORDS: { readonly [stage in Stage]: (progress: SweepProgress) => string } = {
   look: ({ simulationsDone, simulations }) => `Trying settings: ${simulationsDone} of ${simulations} simulations`,
-  judge: ({ seedsDone }) => `Making sure: ${seedsDone} simulated with different chances (Ctrl-C: that is enough)`,
-  vary: () => "Trying what would change the answer (Ctrl-C: that is enough)",
-  break: () => "Trying what happens if something breaks (Ctrl-C: that is enough)",
+  judge: ({ seedsDone }) => `Confirming: ${seedsDone} simulated with fresh seeds (Ctrl-C to stop early)`,
+  vary: () => "Running the sensitivity analysis (Ctrl-C to stop early)",
+  break: () => "Injecting faults (Ctrl-C to stop early)",
 };
 
 /** One line that replaces itself on a terminal; elsewhere only what stays. */

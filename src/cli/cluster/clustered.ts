@@ -37,7 +37,7 @@ const WIDTH = 100;
 /** Most answers take a few seconds. Own choice. */
 const TIME_S = 30;
 
-const INTRODUCTION = `resonance cluster tells whether your machines run a language model better together or alone.
+const INTRODUCTION = `resonance cluster estimates whether your machines run a language model better together or alone.
 Name the model, the machines and the network between them:`;
 
 export const clustered = Effect.fnUntraced(function* (typed: TypedForCluster) {

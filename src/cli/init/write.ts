@@ -21,12 +21,12 @@ export function draftInto(file: string, given: Given): Effect.Effect<Draft, Fail
     const folder = given.out === undefined ? process.cwd() : dirname(resolve(given.out));
     const draft = blocking(() => draftScenario(file, openLog(file), { ...given, folder }));
     const loaded = parseScenario(draft.text, { file: given.out ?? "scenario.yaml" });
-    if (!loaded.ok) throw wrongInput("No scenario came of it:", ...loaded.problems.map(formatProblem));
+    if (!loaded.ok) throw wrongInput("No scenario could be generated:", ...loaded.problems.map(formatProblem));
     if (given.out !== undefined) written(given.out, draft.text);
     const beyond = draft.extremes && beyondLog(given.alarm?.rule, draft.extremes);
     if (beyond === undefined) return draft;
     const cure = draft.alike.length > 1 ? "Read all columns with --value all, or give" : "Give";
-    const warning = `Warning: The readings never get to your alarm: ${beyond.words}. So no run shows whether it would be missed. ${cure} a limit that they pass.`;
+    const warning = `Warning: The readings never reach your alarm limit: ${beyond.words}. So no run shows whether it would be missed. ${cure} a limit that they pass.`;
     return { ...draft, sentences: [...draft.sentences, warning] };
   }, logFailure);
 }
@@ -37,7 +37,7 @@ function written(out: string, text: string): void {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "EEXIST") {
       throw wrongInput(
-        `${out} is there already, and stays as it is.`,
+        `${out} already exists and was not changed.`,
         "Give another name with --out, or remove the file.",
       );
     }

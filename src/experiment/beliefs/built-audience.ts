@@ -44,7 +44,7 @@ export function audienceAssumptions(
     ...(sensing.length === 0 ? [] : eventSentences(rules, sensing)),
     ...limitsSentences(rules, nodes, unit),
     ...(judged.slots < judged.members
-      ? [`Beliefs of ${judged.slots} of the ${judged.members} members are judged, drawn by the seed.`]
+      ? [`Estimates are evaluated for ${judged.slots} of the ${judged.members} subscribers, chosen at random.`]
       : []),
   ];
 }
@@ -60,12 +60,12 @@ function aboutSubjects({ grace }: AudienceRules, sensing: readonly NodeSpec[]): 
   const until = `up to ${grace / US_PER_S} s after its end`;
   if (sensing.some(({ sensor }) => sensor?.texts?.lessons !== undefined))
     return [
-      `Each question is an event until its node asks the next one. It is answered rightly if a right answer comes to the gateway ${until}.`,
+      `Each question is an event until its node asks the next one. It is answered correctly if a correct answer reaches the gateway ${until}.`,
     ];
   return [
     isOfTexts
-      ? `An event is a run of a node's texts about the same matter; a member hears of it by any of them, in whatever words, ${until}, and is taken to understand what it reads.`
-      : `An event is a run of a node's samples about the same matter; a member notices it by any of them that arrives ${until}, and is taken to recognise it by the readings.`,
+      ? `An event is a run of a node's texts on the same topic; a subscriber detects it if any of them arrives, in any wording, ${until}, and is assumed to understand it.`
+      : `An event is a run of a node's samples with the same label; a subscriber detects it if any of them arrives ${until}, and is assumed to recognise it from the readings.`,
   ];
 }
 
@@ -81,15 +81,15 @@ function isWithoutSubjects(sensing: readonly NodeSpec[]): boolean {
 function withoutEvents(sensing: readonly NodeSpec[]): string[] {
   if (sensing.some(({ sensor }) => sensor?.windows !== undefined)) return [];
   return [
-    "Nothing says which readings matter: set audience.alarm, or list the times of failures in sensor.windows, to see what silence costs.",
+    "No alarm is defined: set audience.alarm, or list the times of failures in sensor.windows, to measure missed alarms.",
   ];
 }
 
 function aboutEvents({ grace }: AudienceRules, sensing: readonly NodeSpec[]): string[] {
   const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
-  const event = isLabelled ? "a labelled window in which a sample is taken" : "a run of true samples in alarm";
+  const event = isLabelled ? "a labelled window in which a sample is taken" : "a run of ground-truth samples in alarm";
   return [
-    `An event is ${event}; a member detects it when its belief enters alarm between the event's begin and ${grace / US_PER_S} s after its end (of several such events, the one that began last). Events continue when the node that should report them is dead.`,
+    `An event is ${event}; a subscriber detects it when its estimate enters alarm between the event's start and ${grace / US_PER_S} s after its end (of several such events, the one that began last). Events continue when the node that should report them is dead.`,
   ];
 }
 
@@ -98,7 +98,7 @@ export function audienceWarnings(rules: AudienceRules, nodes: readonly NodeSpec[
   const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
   if (rules.bySubject && sensing.length > 0 && isWithoutSubjects(sensing))
     return [
-      `Nothing says which ${isTexts(sensing) ? "texts" : "readings"} are events, so what silence misses is not known: set sensor.event to a column that names each event.`,
+      `The scenario does not define which ${isTexts(sensing) ? "texts" : "readings"} are events, so missed events are not known: set sensor.event to a column that names each event.`,
     ];
   const isLabelled = sensing.some(({ sensor }) => sensor?.windows !== undefined);
   return rules.grace > 0 && !rules.bySubject && !isGiven(rules, "alarm") && !isLabelled

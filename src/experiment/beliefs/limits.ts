@@ -43,9 +43,9 @@ function rulesOfSymbols({ grace, ...limits }: AudienceSettings, sensors: readonl
   if (given !== undefined)
     throw new SetupError(
       ["audience", given],
-      "a limit of readings beside a sensor that gives texts, or several quantities at once",
+      "a numeric limit with a sensor that produces texts, or several quantities at once",
       "no such limit",
-      "what matters stands in the log: name its column under sensor.event",
+      "events are labelled in the log: name its column under sensor.event",
     );
   const isKnown = sensors.some((sensor) => sensor?.subjects !== undefined);
   // Subjects are the same or not: there is nothing between.
@@ -79,7 +79,7 @@ export function limitsSentences({ perNode = [] }: AudienceRules, nodes: readonly
     return `${name} (${words.join(", ")})`;
   });
   const rest = own.length > SHOWN ? ` and ${own.length - SHOWN} more` : "";
-  return [`Nodes with limits of their own (audience.perNode): ${shown.join("; ")}${rest}.`];
+  return [`Nodes with individual limits (audience.perNode): ${shown.join("; ")}${rest}.`];
 }
 
 function alarmWords({ outside, above, below, rate }: NonNullable<Limits["alarm"]>, unit?: string): string {

@@ -23,7 +23,7 @@ export function assumptionsOf(
   return [
     ...(tieShuffle === undefined
       ? []
-      : [`Simultaneous events of different nodes come in an order drawn by tieShuffle ${tieShuffle}, not by node.`]),
+      : [`Simultaneous events of different nodes are ordered randomly by tieShuffle ${tieShuffle}, not by node.`]),
     ...network.assumptions(),
     ...[...new Set(nodes.map(({ accelerator }) => accelerator))].flatMap(aboutAccelerator),
     ...(usesNetwork && network.carriesPackets !== false
@@ -35,7 +35,7 @@ export function assumptionsOf(
     ...aboutCharging(nodes),
     "Nodes boot one after the other (nodes.bootSpread); frames to a node that has not booted are lost.",
     ...(usesNetwork ? [floodedBy(nodes)] : []),
-    "Messages under way when the run ends count as not delivered.",
+    "Messages in flight when the run ends count as not delivered.",
   ];
 }
 
@@ -44,46 +44,48 @@ const DATAGRAMS = `Datagrams travel in 6LoWPAN packets, unless a protocol has fr
 const DATAGRAMS_AND_STREAMS = `Datagrams and streams travel in 6LoWPAN packets: ${UDP_BYTES}, ${COMPRESSED_BYTES.tcp} of IPv6 (up to ${COMPRESSED_BYTES.tcpRelayed} over several hops) and ${HEADER_BYTES} of TCP.`;
 
 function floodedBy(nodes: WorldSpec["nodes"]): string {
-  if (!nodes.some(({ isLeaf }) => isLeaf === true)) return "In a flood every node passes messages on, the gateway too.";
+  if (!nodes.some(({ isLeaf }) => isLeaf === true)) return "In a flood every node forwards messages, the gateway too.";
   const onBattery = nodes.some(({ isLeaf, battery }) => isLeaf !== true && battery !== undefined);
-  const relays = onBattery ? "nodes that relay (nodes.relays)" : "nodes on the mains";
-  return `In a flood the ${relays} pass messages on, and the gateway; all others never do.`;
+  const relays = onBattery ? "nodes that relay (nodes.relays)" : "mains-powered nodes";
+  return `In a flood the ${relays} and the gateway forward messages; other nodes do not.`;
 }
 
 const NOT_CHARGED =
-  "Batteries discharge themselves (battery.selfDischarge), and no energy is harvested; no projected life exceeds their shelf life (battery.shelfLife), where frugal protocols look alike.";
+  "Batteries self-discharge (battery.selfDischarge), and no energy is harvested; projected lifetimes are capped at the shelf life (battery.shelfLife), which hides differences between low-power protocols.";
 const CHARGED =
-  "Batteries discharge themselves (battery.selfDischarge), and the sun of the days from epoch on charges them (battery.solar), under one sky for all nodes. A node whose battery is empty is down until it is charged again, and then starts afresh. Projected lives end when a node would be down for the first time, with the same weather every year; where the sun gives less than a node takes in the run, or in 30 days from its begin if it is shorter, they go on at that rate.";
+  "Batteries self-discharge (battery.selfDischarge), and solar panels charge them from epoch on (battery.solar), with the same weather for all nodes. A node whose battery is empty is down until it is recharged, and then reboots. Projected lifetimes end when a node would be down for the first time, with the same weather every year; where a node harvests less than it consumes in the run, or in 30 days from its start if it is shorter, they are extrapolated at that rate.";
 
 function aboutCharging(nodes: WorldSpec["nodes"]): readonly string[] {
   const powered = nodes.filter(({ battery }) => battery !== undefined);
   const lit = powered.filter(({ panel }) => panel !== undefined).length;
   if (lit === 0) return [NOT_CHARGED];
-  return lit === powered.length ? [CHARGED] : [CHARGED, `${lit} of ${powered.length} nodes on batteries have a panel.`];
+  return lit === powered.length
+    ? [CHARGED]
+    : [CHARGED, `${lit} of ${powered.length} battery-powered nodes have a panel.`];
 }
 
 const ROUTED = {
   known:
     "Routes to and from the gateway (least expected transmissions) are known from the start and cost nothing, which favours protocols that need them.",
-  rpl: "Routes to and from the gateway (least expected transmissions) are known at the start. Where a parent fails, nodes find another as RPL does it, with the messages and times of Contiki-NG; protocols that need no routes pay for them, too. A gateway knows a new route at once.",
+  rpl: "Routes to and from the gateway (least expected transmissions) are known at the start. Where a parent fails, nodes find another as in RPL, with the messages and timers of Contiki-NG; protocols that need no routes pay for them, too. A gateway learns a new route immediately.",
 } as const;
 
 const SECURED = {
-  none: "Nothing is encrypted or authenticated (security), unless a protocol's own settings say so (seal of latent-stream): what that takes in bytes and handshakes is not counted.",
-  link: `Each frame is encrypted and authenticated on each hop, which takes ${LINK_SECURITY_BYTES} bytes; keys are there from the start.`,
-  tls: `Streams are in TLS 1.3 (${TLS.recordBytes} bytes a record), datagrams to and from the gateway in DTLS 1.3 (${DTLS.recordBytes} bytes), each after a handshake with a pre-shared key. Messages between neighbours are sealed with a key of the whole network (${DTLS.recordBytes} bytes) and need no handshake, which favours protocols that speak so.`,
+  none: "Nothing is encrypted or authenticated (security), unless a protocol's own settings enable it (seal of latent-stream): security overhead in bytes and handshakes is not counted.",
+  link: `Each frame is encrypted and authenticated on each hop, which adds ${LINK_SECURITY_BYTES} bytes; keys are pre-installed.`,
+  tls: `Streams use TLS 1.3 (${TLS.recordBytes} bytes a record), datagrams to and from the gateway use DTLS 1.3 (${DTLS.recordBytes} bytes), each after a handshake with a pre-shared key. Messages between neighbours are sealed with a network-wide key (${DTLS.recordBytes} bytes) and need no handshake, which favours neighbour-to-neighbour protocols.`,
 } as const satisfies { readonly [security in Security]: string };
 
 function aboutAccelerator(accelerator: Processor | undefined): string[] {
   if (accelerator === undefined) return [];
   const { wakeUs, activeA } = accelerator;
   return [
-    `An accelerator encodes and does nothing else: each sample wakes it (${wakeUs / 1000} ms) and adds ${Number((activeA * 1000).toPrecision(5))} mA to the sleeping node until it is done.`,
+    `An accelerator only encodes: each sample wakes it (${wakeUs / 1000} ms) and adds ${Number((activeA * 1000).toPrecision(5))} mA to the sleeping node until it is done.`,
   ];
 }
 
 const NOT_COUNTED =
-  "What sensors, regulators, displays and other parts draw is not counted (nodes.draws): it shortens every life.";
+  "The current of sensors, regulators, displays and other parts is not counted (nodes.draws); it would shorten every lifetime.";
 
 /** Sentences about the parts of battery-powered nodes; none where there are no such nodes. */
 export function aboutParts({ nodes }: Pick<WorldSpec, "nodes">, protocols: RunResult["protocols"]): readonly string[] {
@@ -102,8 +104,8 @@ export function aboutParts({ nodes }: Pick<WorldSpec, "nodes">, protocols: RunRe
   const range = isAlike ? of : `from ${of} to ${percent(most.share)} with ${most.name}`;
   const without = powered.filter(({ parts = [] }) => parts.length === 0).length;
   return [
-    `Sensors and other parts (nodes.draws) take ${range}: no protocol changes what they draw.`,
-    ...(without === 0 ? [] : [`${without} of ${powered.length} nodes on batteries have none that are counted.`]),
+    `Sensors and other parts (nodes.draws) take ${range}, independently of the protocol.`,
+    ...(without === 0 ? [] : [`${without} of ${powered.length} battery-powered nodes have none that are counted.`]),
   ];
 }
 

@@ -18,7 +18,7 @@ export function besideMesh(
 ): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
   const { kind } = world.medium;
   if (protocol.usesLorawan === true && kind !== "links" && radioNamed(kind)?.server === undefined)
-    throw new SetupError(["radio"], kind, "lora, which LoRaWAN is for", "take a board that has it, such as rak4631");
+    throw new SetupError(["radio"], kind, "lora, which LoRaWAN is for", "use a board that has it, such as rak4631");
   const found = building(["radio"], () => worldFor(world, protocol));
   if (protocol.usesLorawan !== true || found.medium === world.medium) return { notes: [], warnings: [] };
   const medium = mediumOf(found.medium);
@@ -39,6 +39,6 @@ export function unlikeNetworks(
     .map(({ name }) => name);
   if (apart.length === 0 || apart.length === protocols.length) return [];
   return [
-    `Devices of LoRaWAN sleep (${apart.join(", ")}), while nodes of a mesh always listen (all others): that decides about energy here, not what they send. To compare them in one network, write radio: { kind: lora, preset: DR5 }.`,
+    `LoRaWAN devices sleep (${apart.join(", ")}), while mesh nodes always listen (all others): this, not their traffic, determines the energy. To compare them in one network, write radio: { kind: lora, preset: DR5 }.`,
   ];
 }

@@ -29,7 +29,7 @@ export function boardOf(
 ): Board {
   const known: Board = boardCatalogue[name as keyof typeof boardCatalogue];
   if (machine !== undefined && known.radios.wired === undefined)
-    throw new SetupError([...path, "machine"], `${name}, a board that is no computer`, "the board of a computer");
+    throw new SetupError([...path, "machine"], `${name}, a board that is not a computer`, "the board of a computer");
   const bare = machine === undefined ? known : withMachine(known, machine);
   const board = radioNamed(radio?.kind)?.fitted?.(bare, radio!) ?? bare;
   if (currents === undefined) return board;

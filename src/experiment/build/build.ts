@@ -63,6 +63,6 @@ function routingLoadWarnings(
   if (share < MUCH) return [];
   const { name } = nodes[looking.indexOf(most)];
   return [
-    `With routing: rpl, nodes test their links: that alone takes ${Math.round(100 * share)} % of the channel around ${name}, whatever the protocol. Write routing: known, or take a faster radio.preset.`,
+    `With routing: rpl, nodes probe their links: that alone takes ${Math.round(100 * share)} % of the channel around ${name}, whatever the protocol. Write routing: known, or use a faster radio.preset.`,
   ];
 }

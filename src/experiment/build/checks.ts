@@ -48,7 +48,7 @@ function checkBoard(radio: Settings["radio"], name: string, path: SettingPath): 
     ["radio", "txPower"],
     `${txPower} dBm`,
     `at most ${mostDbm} dBm, the highest transmit power of the ${whose} ${whose === "board" ? name : kind}`,
-    `transmit with less, or take another ${whose}`,
+    `reduce the power, or use another ${whose}`,
   );
 }
 
@@ -93,7 +93,7 @@ export function checkKeepsUp(name: string, { sampleWork }: Protocol, nodes: read
       `${workUs / US_PER_MS} ms of computation for each sample of ${node}, which come every ${periodUs / US_PER_MS} ms${isMostlyWaking ? `; ${processor.wakeUs / US_PER_MS} ms of it are to wake up` : ""}`,
       "a processor that keeps up with the sensor",
       isMostlyWaking
-        ? "sample less often, take another nodes.accelerator, or keep it awake: wakeUp 0 s, and as sleepCurrent what it draws while it waits"
+        ? "sample less often, use another nodes.accelerator, or keep it awake: wakeUp 0 s, and its idle current as sleepCurrent"
         : "sample less often, or use fewer encoder.dimensions, another board or a nodes.accelerator",
     );
   }
@@ -109,7 +109,7 @@ export function endWarnings(sensor: Sensor, nodes: readonly NodeSpec[], duration
   }
   if (durationUs - endUs <= sensor.periodUs) return [];
   return [
-    `The log ends after ${timeText(sensor.durationUs)}; nothing is sampled for the last ${timeText(durationUs - endUs)}, and lives are projected from the whole run.`,
+    `The log ends after ${timeText(sensor.durationUs)}; nothing is sampled for the last ${timeText(durationUs - endUs)}, and lifetimes are projected from the whole run.`,
   ];
 }
 

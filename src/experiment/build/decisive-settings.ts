@@ -14,17 +14,17 @@ import { type FoundSetting, settingAt } from "./setting-at.ts";
 /** Where TCP runs. */
 const SEGMENTS: DecisiveSetting = {
   path: "nodes.segmentSize",
-  change: "smaller segments take more acknowledgements",
+  change: "smaller segments need more acknowledgements",
   favours: "datagrams",
 };
 /** The same for all, and yet not as dear to all. */
 const SILENCE: DecisiveSetting = {
   path: "reporting.silence",
-  change: "shorter ones take more signs of life",
+  change: "shorter ones send more heartbeats",
   favours: "protocols that need few bytes for one",
 };
 const CHANNEL: readonly DecisiveSetting[] = ["channel.pathLoss.exponent", "channel.pathLoss.referenceLoss"].map(
-  (path) => ({ path, change: "more loss takes more hops", favours: FEWER_FRAMES }),
+  (path) => ({ path, change: "more loss needs more hops", favours: FEWER_FRAMES }),
 );
 
 /** The same of settings of protocols: the entries of a scenario that have them are named together. */

@@ -36,7 +36,7 @@ export function drawnPlaces(
   if (placed === 0) return NOWHERE;
   const missing = names.length - placed;
   const [stand, place] =
-    missing === 1 ? ["1 node stands", "its place is"] : [`${missing} nodes stand`, "their places are"];
+    missing === 1 ? ["1 node is drawn", "its position is"] : [`${missing} nodes are drawn`, "their positions are"];
   return {
     positions: amongNeighbours(positions, graph),
     assumptions: missing === 0 ? [] : [`On maps, ${stand} among the neighbours, since ${place} not known.`],

@@ -66,11 +66,11 @@ interface Happened {
 /** What an entry does otherwise than it reads; `undefined`: nothing. */
 function unexpected(one: FaultSettings, { among, strikes, hits }: Happened): string | undefined {
   const { who, pick, at } = one;
-  if (among === 0) return `strikes nobody: no node is ${whereOf(who)}.`;
-  if (strikes === 0 && at !== undefined) return "never happens: the run is over before.";
+  if (among === 0) return `affects no node: no node is ${whereOf(who)}.`;
+  if (strikes === 0 && at !== undefined) return "never happens: the run ends first.";
   if (hits === 0)
-    return "strikes nobody in this run, by chance: another seed or a longer run may differ, and `at` leaves nothing to it.";
-  if (pick !== undefined && pick > among) return `strikes all ${among} whom it may strike: \`pick\` asks for ${pick}.`;
+    return "affects no node with this seed: another seed or a longer run may differ; use `at` for a fixed time.";
+  if (pick !== undefined && pick > among) return `affects all ${among} eligible nodes: \`pick\` asks for ${pick}.`;
   if (one.kind === "clock" && one.ahead === one.behind && one.drift === 0)
     return "changes no clock: it has neither `ahead`, `behind` nor `drift`.";
   return undefined;
@@ -96,7 +96,7 @@ function strikesOf(
       ["faults", entry],
       at === undefined ? "neither `at` nor `every`" : "both `at` and `every`",
       "one of them",
-      "`at: 1 h` happens once, `every: 30 d` by chance",
+      "`at: 1 h` happens once, `every: 30 d` at random",
     );
   if (at !== undefined) {
     const atUs = faultTimeUs(at, entry, { scenario, world });
@@ -147,7 +147,7 @@ export function faultTimeUs(at: NonNullable<FaultSettings["at"]>, entry: number,
       path,
       "a date",
       TIME,
-      "nodes have no dates in common here: write the time since the start, or say with `epoch` when that is",
+      "nodes have no dates in common here: write the time since the start, or set the start date with `epoch`",
     );
   if (asked.isUtc && dates.zone === "")
     throw new SetupError(path, `the zone of ${at}`, "a date by the log's own clock", "leave out the zone");

@@ -13,12 +13,7 @@ export function namesOfGateways(gateways: number, names: readonly string[]): rea
   const taken = new Set(gatewayNames);
   const clash = names.find((name) => taken.has(name));
   if (clash === undefined) return gatewayNames;
-  throw new SetupError(
-    ["nodes"],
-    `a node named ${clash}`,
-    "names that no gateway has",
-    "call the nodes something else",
-  );
+  throw new SetupError(["nodes"], `a node named ${clash}`, "names that no gateway has", "rename the nodes");
 }
 
 /** The first gateway where the setting says; each further one as far as can be from those there are (k-centre greedy). */

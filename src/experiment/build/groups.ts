@@ -80,7 +80,7 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
         ["nodes", "groups", group, "who"],
         `${gateway.name}, a gateway`,
         "nodes that sense",
-        "gateways are on the mains and have the board of nodes.board",
+        "gateways are mains-powered and have the board of nodes.board",
       );
     if (members.length === 0) return [`No node is among the ${who} of nodes.groups.${group}, which changes nothing.`];
     const powered = members.filter(({ isOnMains }) => isOnMains === true);
@@ -89,7 +89,7 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
     if (typeof who === "string" && powered.length < members.length) return [];
     throw new SetupError(
       ["nodes", "groups", group, "battery"],
-      `a battery for ${powered[0]!.name}, which is on the mains (nodes.mains)`,
+      `a battery for ${powered[0]!.name}, which is mains-powered (nodes.mains)`,
       "a battery for nodes that run on one",
       "leave the battery out, or name the node in nodes.relays, which relay on their batteries",
     );
@@ -118,5 +118,5 @@ export function groupAssumptions({ groups = [] }: GroupSettings, vertices: reado
       members.length === 1 ? members[0].name : `${members.length} ${typeof who === "string" ? who : "nodes"}`;
     return [`${named} (${what.join(", ")})`];
   });
-  return told.length === 0 ? [] : [`Built otherwise than the rest (nodes.groups): ${told.join("; ")}.`];
+  return told.length === 0 ? [] : [`Nodes with different hardware (nodes.groups): ${told.join("; ")}.`];
 }

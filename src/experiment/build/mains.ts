@@ -49,9 +49,9 @@ function namedOnMains(mains: readonly string[], onBattery: ReadonlySet<string>):
   if (both === undefined) return new Set(mains);
   throw new SetupError(
     ["nodes", "relays"],
-    `${both}, which is on the mains (nodes.mains)`,
+    `${both}, which is mains-powered (nodes.mains)`,
     "nodes that relay on their batteries",
-    "leave it out: nodes on the mains relay in any case",
+    "leave it out: mains-powered nodes always relay",
   );
 }
 
@@ -61,7 +61,7 @@ function relaysInTree(vertices: readonly Vertex[], { graph, meanLoss }: Reachabi
   throw new SetupError(
     ["nodes", "mains"],
     "relays, and no gateway that they lead to",
-    "the names of the nodes on the mains, or a gateway",
+    "the names of the mains-powered nodes, or a gateway",
     "write for example `mains: [node-1]`, or `gateways: 1`",
   );
 }
@@ -75,7 +75,7 @@ export function lostWith({ mains, relays }: RoleSettings, lost: LostAdvice): Los
   if (named.length === 0 || relays === "all") return lost;
   return {
     ...lost,
-    advice: `name more nodes in ${named.join(" or ")}, since all others relay for no one, or ${lost.advice}`,
+    advice: `name more nodes in ${named.join(" or ")}, since all others do not relay, or ${lost.advice}`,
   };
 }
 
@@ -117,10 +117,10 @@ export function mainsWarnings({ nodes, medium }: Pick<WorldSpec, "nodes" | "medi
     ({ battery, isGateway, isLeaf }) => isLeaf === true || (!isGateway && battery === undefined),
   );
   const cure = isMixed
-    ? "write `listening: lpl` under radio, or put them on the mains (nodes.mains)"
-    : "write `mains: relays` under nodes if they are on the mains";
+    ? "write `listening: lpl` under radio, or make them mains-powered (nodes.mains)"
+    : "write `mains: relays` under nodes if they are mains-powered";
   return [
-    `Nodes that relay always listen here (${listening} of ${powered.length}), which soon empties their batteries: ${cure}.`,
+    `Relays always listen here (${listening} of ${powered.length}), which quickly drains their batteries: ${cure}.`,
   ];
 }
 
@@ -139,10 +139,10 @@ export function mainsAssumptions(
   const which = mains === "relays" ? "those through which others reach a gateway" : "those that the scenario names";
   if (powered === 0 && relays === undefined)
     return [
-      `None of the ${nodes.length} nodes needs a socket (nodes.mains): each that reaches a gateway reaches it directly.`,
+      `None of the ${nodes.length} nodes needs mains power (nodes.mains): each that reaches a gateway reaches it directly.`,
     ];
-  const others = onBattery === 0 ? "which relay for no one" : `of which ${onBattery} relay too (nodes.relays)`;
+  const others = onBattery === 0 ? "which do not relay" : `of which ${onBattery} relay too (nodes.relays)`;
   return [
-    `${powered} of ${nodes.length} nodes ${powered === 1 ? "is" : "are"} on the mains, ${which} (nodes.mains): battery lives and energy are those of the other ${nodes.length - powered}, ${others}.`,
+    `${powered} of ${nodes.length} nodes ${powered === 1 ? "is" : "are"} mains-powered, ${which} (nodes.mains): lifetimes and energy are those of the other ${nodes.length - powered}, ${others}.`,
   ];
 }

@@ -28,15 +28,15 @@ const FRAME_BYTES = 20;
 const RATIOS_DB = [-60, 60] as const;
 const HALVINGS = 50;
 const AS_MEASURED =
-  "Links are as loud as the topology's file says, whatever radio.txPower is. Nodes that are not listed as neighbours do not disturb each other either, which favours protocols that send more.";
+  "Link strengths come from the topology file, regardless of radio.txPower. Nodes that are not listed as neighbours do not interfere with each other, which favours protocols that send more.";
 /**
  * How far above the receiver's sensitivity an edge without a quality is, dB. Own choice: noise then loses no frame, every
  * CCA threshold is exceeded (at most 10 dB, IEEE 802.15.4-2006, 6.9.9), and LoRaWAN's ADR has its margin (15 dB) at SF7.
  */
 const LINK_MARGIN_DB = 30;
-const UNIFORM = `Neighbours in the topology receive each other ${LINK_MARGIN_DB} dB above their sensitivity, whatever radio.txPower is, so colliding frames are equally strong. Other nodes neither hear nor disturb each other, which favours protocols that send more.`;
+const UNIFORM = `Neighbours in the topology receive each other ${LINK_MARGIN_DB} dB above their sensitivity, regardless of radio.txPower, so colliding frames are equally strong. Other nodes neither hear nor interfere with each other, which favours protocols that send more.`;
 const ONLY_LOSS =
-  "Of topology.link only loss applies: bit rate, latency, headers, retries and queues are the radio's, and every neighbour hears a transmission, whatever topology.medium is.";
+  "Of topology.link only loss applies: bit rate, latency, headers, retries and queues are the radio's, and every neighbour hears a transmission, regardless of topology.medium.";
 
 export interface MeasuredDemand extends Omit<NetworkDemand, "transmitPowerDbm">, RadioSettings {}
 

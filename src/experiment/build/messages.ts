@@ -47,18 +47,18 @@ export function aboutMessages(
       ["protocols", name],
       `datagrams on a radio whose frames carry ${payloadBytes} bytes, too few even for a part of one`,
       "a protocol that sends frames of its own, such as lorawan or mqtt",
-      "Or take a faster radio.preset, or place nodes closer to gateways",
+      "Or use a faster radio.preset, or place nodes closer to gateways",
     );
   const carried = carriedBy(protocol, { world, context });
   if (carried === undefined) return { notes: [], warnings: [] };
   const { frames, airtimeUs, share } = carried;
   const limit = share < 1 ? `, so that a node may send one every ${timeText(airtimeUs / share)} on average` : "";
-  const notes = [`A message of ${messageBytes} bytes is on the air for about ${timeText(airtimeUs)} a hop${limit}.`];
+  const notes = [`A message of ${messageBytes} bytes is on the air for about ${timeText(airtimeUs)} per hop${limit}.`];
   if (frames === 1) return { notes, warnings: [] };
   return {
     notes,
     warnings: [
-      `${name}: a message takes ${frames} frames of this radio, and is lost with any of them: take a faster radio.preset, or shorter messages.`,
+      `${name}: a message takes ${frames} frames of this radio, and is lost with any of them: use a faster radio.preset, or shorter messages.`,
     ],
   };
 }
@@ -81,11 +81,11 @@ export function checkFits(name: string, protocol: Protocol, world: WorldSpec): v
   const path = ["protocols", name];
   const expected = `messages of at most ${payloadBytes} bytes, which is what one advertisement of this radio carries`;
   if (usesDatagrams === true || streamPort !== undefined)
-    throw new SetupError(path, "packets of IP", expected, "take send-all, deadband, prediction or bluetooth-mesh");
+    throw new SetupError(path, "IP packets", expected, "use send-all, deadband, prediction or bluetooth-mesh");
   // Who drives the radio sees to it.
   if (drivesRadio === true && messageBytes !== undefined) return;
   if (drivesRadio === true)
-    throw new SetupError(path, "frames for LoRa", expected, "take send-all, deadband, prediction or bluetooth-mesh");
+    throw new SetupError(path, "LoRa frames", expected, "use send-all, deadband, prediction or bluetooth-mesh");
   checkBare(world);
   const longest = world.nodes.reduce(
     (most, node) => Math.max(most, messageBytesOf?.(node.name) ?? 0),
@@ -94,7 +94,7 @@ export function checkFits(name: string, protocol: Protocol, world: WorldSpec): v
   if (longest <= payloadBytes) return;
   const cure =
     messageBytesOf === undefined
-      ? "take send-all, deadband or bluetooth-mesh, which send single values"
+      ? "use send-all, deadband or bluetooth-mesh, which send single values"
       : "give nodes shorter names, and send each reading by itself (batch: off)";
   throw new SetupError(path, `messages of ${longest} bytes`, expected, cure);
 }

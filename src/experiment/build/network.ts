@@ -119,10 +119,10 @@ export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: To
   if (apart === undefined) return;
   throw new SetupError(
     ["topology"],
-    `a network in pieces: no path leads from ${vertices[0].name} to ${apart}`,
+    `a disconnected network: no path leads from ${vertices[0].name} to ${apart}`,
     "a network in which every node can reach every other",
     kind === "file"
-      ? "add the links that are missing, or take out the nodes that are apart"
+      ? "add the links that are missing, or remove the disconnected nodes"
       : "add links or enlarge the radius, or try another seed",
   );
 }
@@ -190,7 +190,7 @@ function linkLossOf({ measured }: MeasuredGraph, { kind }: LinkChoice): LinkMedi
     throw new SetupError(
       ["radio"],
       `link, and ${names[measured.kind]} in the topology's file`,
-      "a radio, which knows what they mean for frames",
+      "a radio, which converts them into frame loss",
       "write for example `radio: lora`",
     );
   }

@@ -112,7 +112,7 @@ function withoutTexts(name: string, kind: string): SetupError {
   );
   return new SetupError(
     ["protocols", name],
-    `${kind}, whose messages carry single readings, beside a sensor that gives texts or several quantities`,
+    `${kind}, whose messages carry single readings, with a sensor that produces texts or several quantities`,
     `a protocol that carries these: ${able.join(", ")}`,
   );
 }
@@ -152,10 +152,10 @@ export function aboutLanguage(
   { texts }: Pick<TextTable, "texts">,
 ): { readonly notes: readonly string[]; readonly warnings: readonly string[] } {
   if (language === undefined) return { notes: [], warnings: [] };
-  const note = `The encoder knows ${language} alone: how alike texts in other languages are, it cannot tell.`;
+  const note = `The encoder supports ${language} only: similarities of texts in other languages are unreliable.`;
   const foreign = texts.filter((text) => /(?![A-Za-zµΩ])\p{L}/u.test(text)).length;
   if (foreign * ONE_IN <= texts.length) return { notes: [note], warnings: [] };
-  const found = `${foreign} of ${texts.length} texts have letters that ${language} lacks, and the encoder knows no other language: letter-grams compares spelling in any.`;
+  const found = `${foreign} of ${texts.length} texts have letters that ${language} lacks, and the encoder supports no other language: letter-grams compares spelling in any.`;
   return { notes: [note], warnings: [found] };
 }
 

@@ -118,7 +118,7 @@ export function deadSpots(
     throw new SetupError(
       path,
       `${apart.length} of ${sensing} nodes out of reach (${apart[0]} first)`,
-      `a field in which most nodes reach ${aim}, if over others`,
+      `a field in which most nodes reach ${aim}, directly or over relays`,
       advice,
     );
   }
@@ -139,6 +139,6 @@ export function terrainWarnings({ nodes, channel, topology }: Settings): readonl
   const { exponent, shadowing } = channel.pathLoss;
   if (exponent !== usualExponent.default || shadowing !== 0) return [];
   return [
-    "Hills and buildings are not modelled: who hears whom follows from distances alone, so that more nodes may hear each other than in truth. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or a path loss exponent for the place (channel.pathLoss.exponent, 3 to 4 among buildings).",
+    "Hills and buildings are not modelled: connectivity follows from distance alone and may be overestimated. Give the signal-to-noise ratios that nodes measured (topology: { kind: file, path: neighbours.csv }), or a path loss exponent for the site (channel.pathLoss.exponent, 3 to 4 among buildings).",
   ];
 }

@@ -76,13 +76,13 @@ export function rangeWarnings({ values, isComplete }: SampledValues, { range, pa
       path,
       `the range ${span(low, high)}, in which none of the samples (${span(least, most)}) lies`,
       "a range that holds the samples",
-      "give the values between which the sensor is at work",
+      "give the sensor's operating range",
     );
   }
   const owner = path[0] === "protocols" ? `${path[1]}: ` : "";
   const percent = `${Math.min(99.9, Number((share * 100).toPrecision(2)))} % of the samples`;
   return [
-    `${owner}${isComplete ? "" : "about "}${percent} (${span(least, most)}) lie outside the encoder's range ${span(low, high)} and look alike.`,
+    `${owner}${isComplete ? "" : "about "}${percent} (${span(least, most)}) lie outside the encoder's range ${span(low, high)} and are indistinguishable.`,
   ];
 }
 

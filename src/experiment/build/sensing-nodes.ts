@@ -27,7 +27,7 @@ export function sensingNodes(
     throw new SetupError(
       ["nodes", "count"],
       String(count),
-      `at least ${nodeNames.length}, the number of nodes that the sensor's file tells apart`,
+      `at least ${nodeNames.length}, the number of nodes that the sensor's file distinguishes`,
       "leave the count out; above that number, nodes are copied",
     );
   }
@@ -55,6 +55,6 @@ export function copyAssumptions({ names, originals }: SensingNodes): string[] {
   if (originals.size === 0) return [];
   const [first] = originals;
   return [
-    `The log has ${names.length - originals.size} nodes, the world ${names.length}: ${originals.size} are copies (${first![0]} of ${first![1]}), each with its original's readings from another place in the log on, drawn by the seed, the log's beginning after its end.`,
+    `The log has ${names.length - originals.size} nodes, the scenario ${names.length}: ${originals.size} are copies (${first![0]} of ${first![1]}), each with its original's readings from a random offset in the log, wrapping around at its end.`,
   ];
 }

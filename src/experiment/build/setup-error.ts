@@ -32,7 +32,7 @@ export function building<T>(prefix: readonly (string | number)[], build: () => T
   } catch (error) {
     if (!isModelError(error)) throw error;
     const below = typeof error.path === "string" ? error.path.split(".") : error.path;
-    const found = error.found ?? `settings that do not go together (${error.message.replace(/\.$/u, "")})`;
+    const found = error.found ?? `incompatible settings (${error.message.replace(/\.$/u, "")})`;
     throw new SetupError([...prefix, ...below], found, error.expected ?? "settings that can be satisfied", error.hint);
   }
 }

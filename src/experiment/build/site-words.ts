@@ -17,8 +17,8 @@ export function siteSentence({ nodes: own, topology }: Settings, { world }: Buil
   const who =
     gateways.length === 0 ? "no gateway" : `${some(gateways)} as the gateway${gateways.length > 1 ? "s" : ""}`;
   const links = neighbours.reduce((sum, one) => sum + one.length, 0) / 2;
-  const rest = alone.length === 0 ? "" : `; ${some(alone)} ${alone.length === 1 ? "hears" : "hear"} nobody`;
-  return `${named.path}: ${nodes.length} nodes, with ${who}, and ${links} links that mostly work${rest}.`;
+  const rest = alone.length === 0 ? "" : `; ${some(alone)} ${alone.length === 1 ? "has" : "have"} no links`;
+  return `${named.path}: ${nodes.length} nodes, with ${who}, and ${links} usable links${rest}.`;
 }
 
 function some(names: readonly string[]): string {

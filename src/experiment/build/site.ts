@@ -22,7 +22,7 @@ export function siteAssumptions({ gatewayNames = [] }: Site): readonly string[] 
   if (gatewayNames.every((name) => /^gateway(-\d+)?$/u.test(name))) return [];
   const [verb, what] = gatewayNames.length === 1 ? ["is", "the gateway"] : ["are", "gateways"];
   return [
-    `${gatewayNames.join(", ")} ${verb} ${what}: on the mains, and without a sensor (gatewayNodes names others).`,
+    `${gatewayNames.join(", ")} ${verb} ${what}: mains-powered, and without a sensor (gatewayNodes names others).`,
   ];
 }
 

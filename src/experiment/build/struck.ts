@@ -58,11 +58,16 @@ function isWithin(
   path: readonly (string | number)[],
 ): (node: number) => boolean {
   if (positions === undefined)
-    throw new SetupError(path, "a place", "names of nodes", "nodes have places where the scenario has no topology");
+    throw new SetupError(
+      path,
+      "a position",
+      "names of nodes",
+      "nodes have positions where the scenario has no topology",
+    );
   if ((near === undefined) !== (within === undefined) || (near ?? x ?? y) === undefined)
     throw new SetupError(
       path,
-      "no whole place",
+      "an incomplete position",
       "{ near: node-3, within: 20 m } or { x: [0 m, 30 m], y: [0 m, 30 m] }",
     );
   const isBetween = (range: readonly [number, number] | undefined, at: number) =>

@@ -15,12 +15,12 @@ const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, s
   partition: ["was cut off", "were cut off"],
   duplicated: ["received frames twice", "received frames twice"],
   delayed: ["received frames late", "received frames late"],
-  corrupted: ["read wrong bytes in messages", "read wrong bytes in messages"],
+  corrupted: ["received corrupted messages", "received corrupted messages"],
   "sensor-stuck": ["had a stuck sensor", "had stuck sensors"],
   "sensor-noise": ["had a noisy sensor", "had noisy sensors"],
-  "sensor-drift": ["had a sensor that measures wrongly", "had sensors that measure wrongly"],
-  babbling: ["sent without end", "sent without end"],
-  replaying: ["sent old frames again", "sent old frames again"],
+  "sensor-drift": ["had a faulty sensor", "had faulty sensors"],
+  babbling: ["transmitted continuously", "transmitted continuously"],
+  replaying: ["replayed old frames", "replayed old frames"],
   clock: ["had a wrong clock", "had wrong clocks"],
 };
 

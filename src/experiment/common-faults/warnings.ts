@@ -23,7 +23,7 @@ export function silentLogWarnings(
   if (first === undefined) return [];
   const rest = unseen.length === 1 ? "" : `, nor during ${unseen.length - 1} more`;
   return [
-    `The log has no readings while the fault of ${clock(writtenUs(first.at))} lasts${rest}: this run does not show what it does to alarms.`,
+    `The log has no readings while the fault of ${clock(writtenUs(first.at))} lasts${rest}: this run does not show its effect on alarms.`,
   ];
 }
 
@@ -42,6 +42,6 @@ export function lifeWarnings({ faults = [], radio, warmup = 0 }: Settings, durat
   if (!passes || radio.kind === "link") return [];
   const every = printQuantity("time", durationUs - warmup);
   return [
-    `Battery lives assume that the faults of this run come back every ${every}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`,
+    `Lifetimes assume that the faults of this run recur every ${every}, ${warmup > 0 ? "its length after the warm-up" : "its length"}: with a longer \`duration\` they are rarer.`,
   ];
 }

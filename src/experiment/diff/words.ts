@@ -29,7 +29,7 @@ export function wordsOf(observable: Observable): string {
     case "delivery": {
       const { origin, timestampMs, value, said, hops } = observable;
       const told = said !== undefined ? quotedText(said) : value === null ? "no value" : `value ${withSign(value)}`;
-      return `learns of ${origin}:${timestampMs} (${told}, ${hops} hops)`;
+      return `receives ${origin}:${timestampMs} (${told}, ${hops} hops)`;
     }
     case "frame on air":
       return frameWords(observable);
@@ -41,8 +41,10 @@ function withSign(value: number): string {
 }
 
 function outcomeWords({ node, from, outcome }: Extract<Observable, { what: "frame outcome" }>): string {
-  if (from === node) return `gives a frame up (${outcome})`;
-  return outcome === "received" ? `receives a frame of ${from}` : `does not receive a frame of ${from} (${outcome})`;
+  if (from === node) return `drops a frame (${outcome})`;
+  return outcome === "received"
+    ? `receives a frame from ${from}`
+    : `does not receive a frame from ${from} (${outcome})`;
 }
 
 function frameWords({ to, onAirBytes, frame }: Extract<Observable, { what: "frame on air" }>): string {

@@ -54,10 +54,10 @@ function numberAt(metrics: object, path: string): number | null | undefined {
 }
 
 function whyUnknown(metric: NamedMetric, metrics: object, among: number | null | undefined): string {
-  if (metric.paths.every((path) => numberAt(metrics, path) === undefined)) return "this result does not tell it";
+  if (metric.paths.every((path) => numberAt(metrics, path) === undefined)) return "this result does not include it";
   if (metric === RECOVERY) {
     const unheard = numberAt(metrics, UNHEARD);
-    if (typeof unheard !== "number") return "no fault was over before the run was";
+    if (typeof unheard !== "number") return "no fault ended before the end of the run";
     return `${unheard} ${unheard === 1 ? "node was" : "nodes were"} not heard again`;
   }
   if (among === 0) return metric.withoutAny ?? `there are no ${metric.among}`;

@@ -47,6 +47,30 @@ const SPOKEN: { readonly [name: string]: string | NamedMetric } = {
   recovery: RECOVERY,
 };
 
+/** Row labels of earlier releases, which scenarios may use in `expect`. */
+const FORMER_LABELS: { readonly [label: string]: string } = {
+  "messages passed on": "forwards",
+  "from the sun": "harvestedJ",
+  "windows passed in silence": "missedAnomalousWindows",
+  "tokens a second": "tokensPerS",
+  "energy a token": "answerTokenJ",
+  "events for members": "events",
+  "believed in after its end median": "staleAlarmS.p50",
+  "believed in after its end max": "staleAlarmS.max",
+  "age of wrong beliefs mean": "aoiiS.mean",
+  "age of wrong beliefs p99": "aoiiS.p99",
+  "belief error": "nrmse",
+  "time without belief": "unknownShare",
+  "beliefs out of tolerance": "changes",
+  "death noticed after median": "deathNoticeS.p50",
+  "death noticed after max": "deathNoticeS.max",
+  "deaths unnoticed": "unnoticedDeaths",
+  "taken for dead while alive": "falseDeathNotices",
+  "in step after": "lockTimeS",
+  "aligned after median": "alignmentS.p50",
+  "aligned after max": "alignmentS.max",
+};
+
 /** What people call metrics with several numbers, of which one has to be named. */
 interface Several {
   readonly of: readonly string[];
@@ -94,6 +118,7 @@ for (const metric of Object.keys(METRICS) as MetricName[]) {
   }
   if (own.length > 1) for (const name of [metric, withoutUnit(metric)]) know(name, () => ({ of: own }));
 }
+for (const [label, path] of Object.entries(FORMER_LABELS)) know(label, () => metricAt(path));
 
 /** What a name means; `undefined` where nothing is called so. */
 export function namedMetric(name: string): NamedMetric | Several | undefined {

@@ -52,7 +52,7 @@ export function readExpectation(text: string, protocols?: readonly string[]): Ex
   const share = IN_WORLDS.exec(claim);
   const worlds = share === null ? USUAL_WORLDS : Number(share[1]) / 100;
   if (!(worlds > 0 && worlds < 1)) {
-    const hint = "no number of worlds makes certain that there is no exception";
+    const hint = "no number of seeds can rule out an exception";
     return { found: `${share![1]} % of worlds`, expected: "a share above 0 % and below 100 %", hint };
   }
   const read = readClaim(share === null ? claim : claim.slice(0, share.index));

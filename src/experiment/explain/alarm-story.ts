@@ -82,7 +82,7 @@ function downs({ witness, world, alarm, untilUs, when }: Told): readonly string[
   return [
     ...downs,
     ...sensors,
-    `It told ${quantity(told, witness.built)} where ${quantity(truth!, witness.built)} was true.`,
+    `It reported ${quantity(told, witness.built)} where ${quantity(truth!, witness.built)} was the true value.`,
   ];
 }
 
@@ -90,7 +90,7 @@ function messages(told: Told): readonly string[] {
   const { witness, alarm, untilUs, when } = told;
   const { trace, listeners } = witness;
   if (trace.stoppedUs !== undefined && trace.stoppedUs <= alarm.beginUs)
-    return ["Its messages are not known: the trace was full before."];
+    return ["Its messages are not known: the trace was already full."];
   const followed = { node: alarm.node, fromUs: alarm.beginUs, untilUs, listeners };
   const journeys = journeysIn(trace, followed).filter((one) => tellsOf(one, told));
   if (journeys.length === 0) return [silence(told)];
@@ -105,7 +105,7 @@ function messages(told: Told): readonly string[] {
     const also =
       others.length === 0
         ? ""
-        : ` The same became of ${alsoWords(
+        : ` The same happened to ${alsoWords(
             others.map(({ one }) => one),
             when,
           )}.`;
@@ -179,8 +179,9 @@ function reason(told: Told, untilUs: number): string {
   const comparison = witness.comparisonOf({ node, beginUs });
   if (comparison === undefined) return "; why is not known";
   const { found, limit } = comparison;
-  if (found > limit) return `, though its first one was news (${figure(found)} > ${figure(limit)}); why is not known`;
-  return `: by its rule, the change was not worth a message (${figure(found)} ≤ ${figure(limit)})`;
+  if (found > limit)
+    return `, though its first one exceeded the threshold (${figure(found)} > ${figure(limit)}); why is not known`;
+  return `: the change was below its threshold (${figure(found)} ≤ ${figure(limit)})`;
 }
 
 /** It waited before it sent its first reading. What took a small part of the time explains nothing. */
@@ -213,14 +214,14 @@ function delayWords(told: Told, { publishedUs }: Journey, row: number): string {
   const { lateUs, slowest } = waitsOf(trace, row, publishedUs);
   const deliveredUs = trace.row(row).timeUs;
   const tookUs = deliveredUs - publishedUs;
-  if (lateUs * 2 >= tookUs) return `, since a fault held it up for ${lasting(lateUs)}`;
+  if (lateUs * 2 >= tookUs) return `, since a fault delayed it for ${lasting(lateUs)}`;
   // Several short waits are pauses between its repetitions.
   const isOne = slowest !== undefined && slowest.waitedUs * 2 >= tookUs;
   const { node, waitedUs, fromUs, to } = isOne
     ? slowest
     : { node: alarm.node, waitedUs: tookUs, fromUs: publishedUs, to: undefined };
   if (to !== undefined && built.world.nodes[to]!.isLeaf === true)
-    return `, since a frame waited ${lasting(waitedUs)} at ${names[node]} until ${names[to]} asked for it`;
+    return `, since a frame waited ${lasting(waitedUs)} at ${names[node]} until ${names[to]} polled for it`;
   const trouble = troubleOf(node, fromUs, { ...contextOf(told), untilUs: fromUs + waitedUs });
   if (trouble !== undefined) return `, since ${trouble}`;
   return isOne ? `, ${lasting(waitedUs)} of which it spent at ${names[node]}` : "";
@@ -242,12 +243,12 @@ function belief(told: Told): readonly string[] {
   if (before >= 0 && isBeyond(beliefs.value(before), rulesFor(built.audience.rules, alarm.node).alarm)) {
     const value = quantity(beliefs.value(before), built);
     return [
-      `${who} believed in an alarm already, by ${value} learnt ${when.at(beliefs.atUs(before))}, and noticed no new one.`,
+      `${who} was already in alarm, from ${value} received ${when.at(beliefs.atUs(before))}, and detected no new one.`,
     ];
   }
   const value = beliefs.value(last);
   if (Number.isNaN(value)) return [];
-  return [`So ${who} believed ${quantity(value, built)}, learnt ${when.at(beliefs.atUs(last))}.`];
+  return [`So ${who} still had ${quantity(value, built)}, received ${when.at(beliefs.atUs(last))}.`];
 }
 
 /** The reading by which the audience noticed an alarm, where it was taken before or after. */
@@ -258,7 +259,7 @@ function noticed({ witness, alarm, when }: Told, who: string, beliefs: Knowledge
   if (takenUs >= alarm.beginUs && takenUs < alarm.endUs) return [];
   const which = takenUs < alarm.beginUs ? "an earlier" : "a later";
   const value = quantity(beliefs.value(last), witness.built);
-  return [`${who} noticed it by ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
+  return [`${who} detected it from ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
 }
 
 /** The last that was learnt before an instant; −1: nothing was. */

@@ -55,7 +55,7 @@ export function sensorWords(
     (one) => one.nodes.includes(node) && one.atUs < untilUs && one.untilUs > fromUs,
   );
   return there.map(({ atUs, isStuck }) => {
-    const what = isStuck ? "was stuck" : "measured wrongly";
+    const what = isStuck ? "was stuck" : "was faulty";
     return `Its sensor ${what} ${when.from(atUs)}: a fault.`;
   });
 }

@@ -11,7 +11,7 @@ const USES = {
   cpu: "the processor",
   transmit: "sending",
   receive: "receiving",
-  idleListening: "listening for nothing",
+  idleListening: "idle listening",
   parts: "sensors and other parts",
 } as const;
 

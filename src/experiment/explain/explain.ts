@@ -220,9 +220,9 @@ const EFFECTS: {
   loss: ({ share }, who) => `Links of ${who} lost ${share === 1 ? "all" : `${figure(100 * share)} % of all`} frames`,
   arrivals: ({ lateUs }, who) => `Frames to ${who} came ${lateUs === 0 ? "twice" : `${lasting(lateUs)} late`}`,
   clock: (_, who) => `Clocks were wrong at ${who}`,
-  babble: (_, who) => `${who} sent frames without end that nobody understands`,
-  replay: (_, who) => `${who} sent again what was sent long ago`,
-  corrupt: ({ share }, who) => `Wrong bytes reached ${who} in ${figure(100 * share)} % of all messages`,
+  babble: (_, who) => `${who} transmitted invalid frames continuously`,
+  replay: (_, who) => `${who} replayed old messages`,
+  corrupt: ({ share }, who) => `Corrupted bytes reached ${who} in ${figure(100 * share)} % of all messages`,
 };
 
 /** The faults of a stretch of a run, a sentence each. @param node at which alone; left out: at all */
@@ -241,7 +241,7 @@ function faultsThen(
     return [`${effect(fault, who)} ${when.from(atUs, endUs > untilUs ? undefined : endUs)}: a fault.`];
   });
   const left = sentences.length - SHOWN;
-  return left > 0 ? [...sentences.slice(0, SHOWN), `${left} more faults lasted then.`] : sentences;
+  return left > 0 ? [...sentences.slice(0, SHOWN), `${left} more faults were active then.`] : sentences;
 }
 
 interface Remedy {
@@ -255,12 +255,12 @@ interface Remedy {
 const REMEDIES: readonly Remedy[] = [
   {
     words: FULL_QUEUE,
-    does: "says how many messages may wait at a node",
+    does: "limits how many messages may wait at a node",
     paths: (protocol) => [["protocols", protocol, "queueMessages"]],
   },
   {
     words: NO_ROOM,
-    does: "says how many frames may wait to be sent",
+    does: "limits how many frames may wait to be sent",
     paths: () => [
       ["radio", "queue"],
       ["topology", "link", "queue"],

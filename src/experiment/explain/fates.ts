@@ -29,16 +29,16 @@ export const FULL_QUEUE = "its queue was full";
 const REFUSALS: { readonly [fact: string]: (noted: Noted) => string } = {
   "not-accepted": ({ amount, limit }) => `its filter found ${figure(amount)} < ${figure(limit)}`,
   suppressed: ({ amount, limit }) =>
-    limit > 0 ? `it had the like of it: ${figure(amount)} < ${figure(limit)}` : "it had the like of it",
-  withheld: () => "its rule for passing on decided so",
-  "ttl-expired": () => "its hops were used up",
-  "not-routed": () => "it knew no way on",
+    limit > 0 ? `it had seen a similar message: ${figure(amount)} < ${figure(limit)}` : "it had seen a similar message",
+  withheld: () => "its forwarding rule suppressed it",
+  "ttl-expired": () => "its hop limit was reached",
+  "not-routed": () => "it had no route",
   overflow: () => FULL_QUEUE,
   "crowded-out": () => FULL_QUEUE,
   "not-joined": () => "it had not joined its network yet",
-  "too-long": () => "no packet holds it",
-  malformed: () => "it could not read it",
-  "not-aligned": () => "it did not understand its sender yet",
+  "too-long": () => "it does not fit into a packet",
+  malformed: () => "it could not decode it",
+  "not-aligned": () => "it was not yet aligned with the sender",
 };
 
 /** Events in which a node decides about a sample. */
@@ -63,11 +63,11 @@ function wayEnd(journey: Journey, context: FateContext, later: string): string {
   if (refusal !== undefined) return `ended at ${names[node]}, since ${refusal.why}`;
   const isWaiting = journey.transfers.some(({ from, outcomes }) => from === node && outcomes.length === 0);
   if (hops > 0) {
-    if (isHeldUp(context.faults, node, atUs)) return `reached ${names[node]}, where a fault held it up`;
+    if (isHeldUp(context.faults, node, atUs)) return `reached ${names[node]}, where a fault delayed it`;
     if (isWaiting) return `reached ${names[node]}, and had got no further${later}`;
     if (context.listeners.has(node) && context.hasForgotten(node, atUs))
-      return `reached ${names[node]}, which had been restarted and did not know ${names[origin!]} any more`;
-    return `reached ${names[node]}; what became of it there is not known${besides(node, context)}`;
+      return `reached ${names[node]}, which had been restarted and had lost its state for ${names[origin!]}`;
+    return `reached ${names[node]}; what happened to it there is not known${besides(node, context)}`;
   }
   const trouble = isWaiting ? undefined : troubleOf(node, journey.publishedUs, context);
   if (trouble !== undefined) return `waited at ${names[node]}, since ${trouble}`;
@@ -100,18 +100,18 @@ function floodEnd(journey: Journey, floods: readonly Transfer[], context: FateCo
   const reached = [...journey.holders.keys()].filter((node) => journey.holders.get(node)!.hops > 0);
   const refusals = refusalsOf(journey, context);
   const deaf = refusals.find(({ node }) => listeners.has(node));
-  if (deaf !== undefined) return `reached ${names[deaf.node]}, which did not take it up, since ${deaf.why}`;
+  if (deaf !== undefined) return `reached ${names[deaf.node]}, which did not accept it, since ${deaf.why}`;
   const there = reached.find((node) => listeners.has(node));
-  if (there !== undefined) return `reached ${names[there]}; why that did not take it up is not known`;
+  if (there !== undefined) return `reached ${names[there]}; why it did not accept it is not known`;
   const [{ from }] = floods as [Transfer];
   if (reached.length === 0 && hearersOf(context.medium, from).length === 0)
-    return `reached nobody: no node is in range of ${names[from]}`;
+    return `reached no node: none is in range of ${names[from]}`;
   const passing = new Set(floods.map((one) => one.from)).size - 1;
   const passed = passing === 0 ? "none" : passing.toLocaleString("en");
   const extent =
     reached.length === 0
-      ? "reached nobody"
-      : `reached ${listed(reached.map((node) => names[node]!))}, of whom ${passed} passed it on`;
+      ? "reached no node"
+      : `reached ${listed(reached.map((node) => names[node]!))}, of which ${passed} forwarded it`;
   const lost = floods.flatMap((one) => one.outcomes.map((outcome) => ({ ...outcome, from: one.from })));
   const atListener = lost.filter(({ node, what }) => listeners.has(node) && what !== "received");
   const isLostThere = atListener.length > 0;
@@ -123,11 +123,11 @@ function floodEnd(journey: Journey, floods: readonly Transfer[], context: FateCo
   });
   const stops = refusals
     .slice(0, isLostThere ? 0 : REFUSALS_MAX)
-    .map(({ node, why }) => `${names[node]} did not pass it on, since ${why}`);
+    .map(({ node, why }) => `${names[node]} did not forward it, since ${why}`);
   const told = [...ends, ...stops];
   if (told.length === 0) {
     const held = reached.find((node) => isHeldUp(context.faults, node, journey.holders.get(node)!.atUs));
-    const why = held === undefined ? "why it went no further is not known" : `a fault held it up at ${names[held]}`;
+    const why = held === undefined ? "why it went no further is not known" : `a fault delayed it at ${names[held]}`;
     return `${extent}; ${why}`;
   }
   return `${extent}; ${told.join("; ")}`;
@@ -144,7 +144,7 @@ function unreachedBy(lost: readonly Lost[], { holders }: Journey): readonly Lost
 function refusalsOf({ noted, transfers }: Journey, { listeners, faults }: FateContext) {
   const whyOf = (one: Noted) =>
     one.fact === "malformed" && readsWrongly(faults, one.node, one.atUs)
-      ? "a fault had changed its bytes"
+      ? "a fault had corrupted it"
       : REFUSALS[one.fact]!(one);
   const senders = new Set(transfers.map(({ from }) => from));
   return noted

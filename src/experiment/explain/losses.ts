@@ -31,11 +31,11 @@ const LOSSES: { readonly [outcome: string]: (from: string, to: string) => string
   "sender-died": (from) => `${from} went down meanwhile`,
   "queue-full": (from) => `${from} ${NO_ROOM}`,
   "below-sensitivity": (_, to) => `too weak at ${to}`,
-  "half-duplex": (_, to) => `${to} was sending itself`,
+  "half-duplex": (_, to) => `${to} was transmitting`,
   "not-listening": (_, to) => `${to} was asleep`,
   "receiver-busy": (_, to) => `${to} was receiving another frame`,
   "channel-access-failure": (from) => `${from} found no free channel`,
-  "duty-cycle": (from) => `${from} had sent for as long as its band allows`,
+  "duty-cycle": (from) => `${from} had reached its duty-cycle limit`,
   "switch-full": (_, to) => `the switch had no room left for ${to}`,
 };
 /** It says that a sender gave up, not why frames were lost. */
@@ -83,7 +83,7 @@ export function reasonsOf(outcomes: readonly Outcome[], from: number, context: F
 /** Of several senders, those are named whom the receiver hears. */
 function collisionWords(row: number, { trace, names, medium }: FateContext): string {
   const others = sendersBeside(trace, row);
-  if (others.length === 0) return "a collision, with whom is not known";
+  if (others.length === 0) return "a collision with an unknown sender";
   if (others.length === 1) return `a collision with ${names[others[0]!]}`;
   const { node } = trace.row(row);
   const heard = others.filter((one) => hearersOf(medium, one).includes(node));

@@ -38,7 +38,8 @@ export function sendingWords(witness: Witness, readings: readonly Begun[]): read
       const [value] = witness.readingsOf(reading);
       const what = value === undefined ? "" : `, ${quantity(value, built)},`;
       const { found, limit } = comparison;
-      const change = found > limit ? `it was news (${figure(found)} > ${figure(limit)})` : "why is not known";
+      const change =
+        found > limit ? `it exceeded the threshold (${figure(found)} > ${figure(limit)})` : "why is not known";
       news.push(`It sent its reading taken ${when.at(reading.beginUs)}${what} since ${change}.`);
     }
   }
@@ -47,7 +48,7 @@ export function sendingWords(witness: Witness, readings: readonly Begun[]): read
     ...news.slice(0, SHOWN),
     ...(left > 0 ? [`The same holds for ${counted(left, "more reading")}.`] : []),
     ...(uncompared > 0 ? [`It sent ${counted(uncompared, "reading")} without comparing them with earlier ones.`] : []),
-    ...(timed > 0 ? [`It sent ${counted(timed, "reading")} by a timer: as a sign of life, or collected before.`] : []),
+    ...(timed > 0 ? [`It sent ${counted(timed, "reading")} by a timer: as a heartbeat, or in a batch.`] : []),
   ];
 }
 

@@ -71,7 +71,7 @@ export function* surveyOf(built: Built, one: BuiltProtocol, only?: number): Gene
   for (const storm of bursts.storms().toSorted((a, b) => b.frames - a.frames)) {
     const { fromUs, toUs, frames } = storm;
     const whose = only === undefined ? "" : ` by ${spec.nodes[only]!.name}`;
-    const sentence = `Storm of messages ${when.from(fromUs, toUs)}: ${counted(frames, "frame")}${whose}, where ${usual.toLocaleString("en")} a minute are usual.`;
+    const sentence = `Burst of messages ${when.from(fromUs, toUs)}: ${counted(frames, "frame")}${whose}, where ${usual.toLocaleString("en")} a minute are usual.`;
     storms.add({
       kind: "storm",
       atUs: fromUs,

@@ -31,13 +31,13 @@ const OF_ROUTES = "rpl";
 
 /** Events in words; all others by their names. */
 const BEGINNINGS: { readonly [event: string]: string } = {
-  [BABBLE]: "a fault that lets nodes send without end",
+  [BABBLE]: "a fault that makes nodes transmit continuously",
   boot: "booting nodes",
-  "late frame": "frames that a fault held up",
-  [OF_ROUTES]: "nodes that look for routes or keep them",
-  replay: "a fault that lets nodes send old messages again",
-  "stream timer": "TCP connections that repeated what had been lost",
-  timer: "timers of the protocol",
+  "late frame": "frames that a fault delayed",
+  [OF_ROUTES]: "route discovery and maintenance",
+  replay: "a fault that makes nodes replay old messages",
+  "stream timer": "TCP retransmissions",
+  timer: "protocol timers",
 };
 
 /**
@@ -60,7 +60,7 @@ export function trafficIn(
     if (kindOf(sent) !== FRAME_KINDS.onAir || (node !== undefined && sent.node !== node)) continue;
     frames++;
     if (sent.cause === NO_ROW) {
-      add(others, "what happened before");
+      add(others, "earlier events");
       continue;
     }
     if (kindOf(trace.row(sent.cause)) !== FRAME_KINDS.queued) {
@@ -109,12 +109,12 @@ export function trafficWords(traffic: Traffic, names: readonly string[]): readon
     .map(([kind, count]) => `${BEGINNINGS[kind] ?? kind} (${count.toLocaleString("en")})`);
   const restCount = frames - carrying - empty;
   const whose = most.length > 3 ? `${counted(most.length, "node")}, most from those of ${listed(top)}` : listed(top);
-  const passing = passedOn === 0 ? "" : `; others passed ${passedOn.toLocaleString("en")} of them on`;
+  const passing = passedOn === 0 ? "" : `; others forwarded ${passedOn.toLocaleString("en")} of them`;
   return [
     `${counted(frames, "frame")} went on the air.`,
     ...(carrying === 0 ? [] : [`${carrying.toLocaleString("en")} followed from readings of ${whose}${passing}.`]),
-    ...(again === 0 ? [] : [`${again.toLocaleString("en")} repeated a frame that had not arrived.`]),
-    ...(empty === 0 ? [] : [`${empty.toLocaleString("en")} carried nothing: acknowledgements and polls.`]),
+    ...(again === 0 ? [] : [`${again.toLocaleString("en")} were retransmissions.`]),
+    ...(empty === 0 ? [] : [`${empty.toLocaleString("en")} carried no payload: acknowledgements and polls.`]),
     ...(restCount === 0
       ? []
       : [`${restCount.toLocaleString("en")} followed from no reading, but from: ${listed(rest)}.`]),

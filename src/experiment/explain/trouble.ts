@@ -27,5 +27,5 @@ function wordsOf(sent: Journey, node: number, context: FateContext): readonly st
     return outcomes.filter(isLoss).map((one) => `${way}: ${reasonsOf([one], from, context)}`);
   }
   const held = [...sent.holders].find(([at, { atUs, hops }]) => hops > 0 && isHeldUp(faults, at, atUs));
-  return held === undefined ? [] : [`a fault held up what ${names[node]} had sent, at ${names[held[0]]}`];
+  return held === undefined ? [] : [`a fault delayed what ${names[node]} had sent, at ${names[held[0]]}`];
 }

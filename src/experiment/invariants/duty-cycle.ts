@@ -36,7 +36,12 @@ export class DutyCycleWatch implements Observer {
     // Where silence follows each frame, that of the last is still to come.
     if (sent.sumUs > this.#mostUs) {
       const [s, mostS] = [sent.sumUs, this.#mostUs].map((us) => Number((us / US_PER_S).toPrecision(3)));
-      this.#violations.add("duty-cycle", node, startUs, () => `sent for ${s} s in an hour, and may for ${mostS} s`);
+      this.#violations.add(
+        "duty-cycle",
+        node,
+        startUs,
+        () => `transmitted for ${s} s in an hour; the limit is ${mostS} s`,
+      );
     }
     sent.frames.push({ atUs: startUs, airtimeUs });
     sent.sumUs += airtimeUs;

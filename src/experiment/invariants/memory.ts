@@ -30,7 +30,7 @@ export class MemoryWatch {
       // One that was down then had nothing in mind.
       if (length <= this.#small || before === 0 || length <= GROWTH * before) return;
       this.#violations.add("memory", node, world.kernel.nowUs, () => {
-        return `remembers ${length} characters (its state as JSON), after ${before} in the middle of the run`;
+        return `stores ${length} characters (its state as JSON), after ${before} in the middle of the run`;
       });
     });
   }

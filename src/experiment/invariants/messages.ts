@@ -50,7 +50,7 @@ export class MessageWatch implements Observer {
     if (own.has(timestampMs))
       this.#violations.add("twice", node, atUs, () => `sent its message of ${timeText(timestampMs)} twice`);
     else own.set(timestampMs, this.#count++);
-    if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => "said something while it was down");
+    if (!this.#isUp[node]) this.#violations.add("down", node, atUs, () => "published a message while it was down");
   }
 
   delivered(node: number, origin: string, timestampMs: number, _value: number, _hops: number, atUs: number): void {
@@ -63,7 +63,7 @@ export class MessageWatch implements Observer {
         "unsent",
         node,
         atUs,
-        () => `was handed ${message()}, which was never sent, by what nodes said in host.published`,
+        () => `was handed ${message()}, which was never sent, according to host.published`,
       );
       return;
     }

@@ -63,7 +63,8 @@ export class RecoveryWatch implements Observer {
       if (!wasHeard || isHeard || messages < MESSAGES || !ledger.isUp(node)) return;
       if (atUs - sinceUs < HEARD_WITHIN_US) return;
       const minutes = Math.round((atUs - this.#overUs!) / US_PER_MIN);
-      const what = () => `said ${messages} things since the last fault was over, ${minutes} min ago, and was not heard`;
+      const what = () =>
+        `published ${messages} messages since the last fault ended, ${minutes} min ago, and was not heard`;
       this.#violations.add("recovery", node, atUs, what);
     });
   }

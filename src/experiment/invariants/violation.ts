@@ -5,10 +5,10 @@ import { US_PER_S } from "../../../sim/base/units.ts";
 export const INVARIANTS = {
   unsent: "nothing is delivered that was not sent",
   twice: "nothing is delivered, or sent, twice",
-  down: "nodes that are down say and hear nothing",
-  energy: "batteries lose what their nodes draw, no more and no less",
-  "duty-cycle": "no node sends for longer than its band allows",
-  memory: "nodes do not remember more and more",
+  down: "nodes that are down neither send nor receive",
+  energy: "batteries lose exactly the charge that their nodes draw",
+  "duty-cycle": "no node exceeds its band's duty-cycle limit",
+  memory: "node memory is bounded",
   recovery: "after the last fault, nodes are heard again",
 } as const;
 

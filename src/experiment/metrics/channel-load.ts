@@ -50,7 +50,7 @@ export function loadWarning(protocol: string, spec: WorldSpec, load: ChannelLoad
   if (load === undefined || load.max <= CONGESTED) return undefined;
   const { name } = spec.nodes[load.busiest];
   const share = Math.floor(load.max * 100);
-  return `${protocol} asks for ${share} % of the channel around ${name}: above 50 % this compares congestion, not protocols.`;
+  return `${protocol} needs ${share} % of the channel around ${name}: above 50 % this compares congestion, not protocols.`;
 }
 
 function droppedUs(traffic: Traffic, node: number): number {

@@ -35,7 +35,7 @@ const PARTS: {
     readonly [part in keyof Required<Values[type]>]: Part;
   };
 } = {
-  quantiles: { count: { doc: "how many", unit: "" }, ...TIME_QUANTILES },
+  quantiles: { count: { doc: "count", unit: "" }, ...TIME_QUANTILES },
   timeQuantiles: TIME_QUANTILES,
   byLayer: {
     application: { doc: "application" },

@@ -50,7 +50,7 @@ function unnoticedFaultsWarning(protocol: string, { spec, failures, copies }: Wo
   if (copies === undefined) return [];
   const isUnnoticed = (fault: WorldFault) => failures.felt.has(fault) && !copies.noticed.has(fault);
   const unnoticed = (spec.faults ?? []).filter((fault) => isOfCopies(fault) && isUnnoticed(fault));
-  return faultsSentence(protocol, spec, unnoticed, "went unnoticed: what came again was dropped as a copy");
+  return faultsSentence(protocol, spec, unnoticed, "went unnoticed: the replayed frames were dropped as duplicates");
 }
 
 function faultsSentence(
@@ -66,7 +66,7 @@ function faultsSentence(
   const struck = "nodes" in first ? first.nodes : [first.node];
   const who = struck.length === 1 ? nodes[struck[0]!]!.name : `${struck.length} nodes`;
   const count = `${these.length} of ${all} fault${all === 1 ? "" : "s"}`;
-  return [`${protocol}: ${count} ${what}. The first struck ${who} after ${timeText(first.atUs)}${why}.`];
+  return [`${protocol}: ${count} ${what}. The first affected ${who} after ${timeText(first.atUs)}${why}.`];
 }
 
 /** To the second, which is enough to find it. */
@@ -83,7 +83,7 @@ function outageWarning(protocol: string, { spec, mortality }: World): string[] {
     down.reduce((sum, node) => sum + mortality.outages.lastedUs(node, spec.durationUs), 0) / spec.durationUs;
   const percent = Number(((100 * share) / down.length).toPrecision(2));
   return [
-    `${protocol}: ${down.length} of ${lit.length} nodes ran out of sun and were down for ${percent} % of the time; what happened there meanwhile counts as missed (battery.solar, battery.capacity).`,
+    `${protocol}: ${down.length} of ${lit.length} nodes ran out of solar energy and were down for ${percent} % of the time; their events during that time count as missed (battery.solar, battery.capacity).`,
   ];
 }
 
@@ -100,7 +100,7 @@ function shortfallWarning(protocol: string, world: World, baseline: Baseline): s
   const clouds = panel?.hasDefaultClearness === true ? ` ${DEFAULT_CLEARNESS_NOTE}` : "";
   const lastsDays = Number((lastsS / 86_400).toPrecision(2));
   return [
-    `${protocol}: the sun gives less than ${short.length === 1 ? "a node takes" : `${short.length} nodes take`}: in ${days} days a panel can give ${kJ(givenC)}, and its node takes ${kJ(takenC)}. At that rate a full battery is empty after ${lastsDays} days, unless sunnier weeks come first (battery.solar, battery.capacity).${clouds}`,
+    `${protocol}: solar panels supply less than ${short.length === 1 ? "a node consumes" : `${short.length} nodes consume`}: in ${days} days a panel can supply ${kJ(givenC)}, and its node consumes ${kJ(takenC)}. At that rate a full battery is empty after ${lastsDays} days, unless sunnier weeks come first (battery.solar, battery.capacity).${clouds}`,
   ];
 }
 
@@ -112,7 +112,7 @@ function cloudsWarning(protocol: string, world: World, baseline: Baseline): stri
   });
   if (!depends) return [];
   return [
-    `${protocol}: the sun gives what nodes take, but would not with half of the light. ${DEFAULT_CLEARNESS_NOTE} Set battery.solar.clearness to that of your place and month.`,
+    `${protocol}: solar panels cover the nodes' consumption, but would not with half of the light. ${DEFAULT_CLEARNESS_NOTE} Set battery.solar.clearness to that of your site and month.`,
   ];
 }
 
@@ -124,7 +124,7 @@ function queueWarning(protocol: string, { transmissions, deliveries, traffic }: 
   const refused = traffic.losses.get("queue-full") ?? 0;
   if (refused === 0 || deliveries >= FEW * transmissions) return undefined;
   const arrived = deliveries === 0 ? "none" : `only ${deliveries}`;
-  return `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${refused} frames found their node's queue full. What takes more frames than a node can queue is lost as a whole: send less at once (a shorter batch or vector), or raise radio.queue.`;
+  return `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${refused} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`;
 }
 
 /** The part of frames not sent from which on the law, rather than the protocol, decides. Own choice. */
@@ -135,6 +135,6 @@ function silencedWarning(protocol: string, { traffic }: RunRecord): string[] {
   const refused = traffic.losses.get("duty-cycle") ?? 0;
   if (refused < MANY * traffic.frames || refused === 0) return [];
   return [
-    `${protocol}: ${refused} frames were not sent, beside ${traffic.frames} that were, since nodes and gateways may send for a small part of the time only (radio.region). Ask for fewer acknowledgements, send less, take a faster data rate, or add gateways.`,
+    `${protocol}: ${refused} frames were not sent (${traffic.frames} were) because of the duty-cycle limit (radio.region). Ask for fewer acknowledgements, send less, use a faster data rate, or add gateways.`,
   ];
 }

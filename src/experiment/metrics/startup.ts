@@ -83,7 +83,7 @@ export function startupWarnings(
     ];
   if (completed === undefined)
     return [
-      `${protocol}: the start-up does not end within the run: ${when}. Try a longer duration and warmup; --full shows how far it came.`,
+      `${protocol}: the start-up does not end within the run: ${when}. Try a longer duration and warmup; --full shows its progress.`,
     ];
   if (warmupUs === undefined || completed.endUs <= warmupUs) return [];
   return [

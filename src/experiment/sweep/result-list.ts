@@ -271,7 +271,7 @@ function leftOut(store: SweepStore, code: string): readonly string[] {
   return [
     ...(older === 0 ? [] : [`Left out: ${older} results of other simulation code, which may differ.`]),
     ...(unplanned === 0 ? [] : [`Left out: ${unplanned} results of settings that are no longer part of the sweep.`]),
-    ...(further === 0 ? [] : [`Left out: ${further} results that the verdict does not hold.`]),
+    ...(further === 0 ? [] : [`Left out: ${further} results that the reported result does not include.`]),
   ];
 }
 

@@ -80,7 +80,7 @@ export function isPlanWhole(store: Statements): boolean {
 export function checkPlan(store: Statements): void {
   if (isPlanWhole(store)) return;
   throw new SweepStoreError(
-    `${store.path} is damaged: what it says of the sweep's settings has changed since it was written. Run the same sweep again: it writes them again, and simulates only what is missing.`,
+    `${store.path} is damaged: the sweep's stored settings have changed since they were written. Run the same sweep again: it writes them again, and simulates only what is missing.`,
   );
 }
 

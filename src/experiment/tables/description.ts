@@ -32,59 +32,69 @@ const nodes = {
   },
   samples: { type: "integer", doc: "Samples taken." },
   transmissions: { type: "integer", doc: "Messages originated." },
-  deliveries: { type: "integer", doc: "Of these, deliveries to members of the audience." },
+  deliveries: { type: "integer", doc: "Of these, deliveries to subscribers." },
   expectedDeliveries: { type: "integer", doc: "Deliveries expected." },
   framesOnAir: { type: "integer", doc: "Frames transmitted." },
   bytesOnAir: { type: "integer", doc: "Their bytes.", unit: "B" },
   airtimeS: { type: "number", doc: "Their time on the air.", unit: "s" },
-  sleepJ: { type: "number", doc: "Energy asleep; undefined on the mains.", unit: "J", isOptional: true },
-  cpuJ: { type: "number", doc: "Energy of the processor; undefined on the mains.", unit: "J", isOptional: true },
-  transmitJ: { type: "number", doc: "Energy of the transmitter; undefined on the mains.", unit: "J", isOptional: true },
+  sleepJ: { type: "number", doc: "Energy asleep; undefined for mains-powered nodes.", unit: "J", isOptional: true },
+  cpuJ: {
+    type: "number",
+    doc: "Energy of the processor; undefined for mains-powered nodes.",
+    unit: "J",
+    isOptional: true,
+  },
+  transmitJ: {
+    type: "number",
+    doc: "Energy of the transmitter; undefined for mains-powered nodes.",
+    unit: "J",
+    isOptional: true,
+  },
   receiveJ: {
     type: "number",
-    doc: "Energy of the receiver because of traffic; undefined on the mains.",
+    doc: "Energy of the receiver because of traffic; undefined for mains-powered nodes.",
     unit: "J",
     isOptional: true,
   },
   idleListeningJ: {
     type: "number",
-    doc: "Energy of the receiver without traffic; undefined on the mains.",
+    doc: "Energy of the receiver without traffic; undefined for mains-powered nodes.",
     unit: "J",
     isOptional: true,
   },
   partsJ: {
     type: "number",
-    doc: "Energy of sensors and other parts (`nodes.draws`); undefined on the mains and where there are none.",
+    doc: "Energy of sensors and other parts (`nodes.draws`); undefined for mains-powered nodes and where there are none.",
     unit: "J",
     isOptional: true,
     isLater: true,
   },
   lifeDays: {
     type: "number",
-    doc: "Battery life, seen or projected (up to the shelf life); undefined on the mains and where it has no end.",
+    doc: "Lifetime, observed or projected (up to the shelf life); undefined for mains-powered nodes and where it has no end.",
     unit: "d",
     isOptional: true,
   },
   batteryLeft: {
     type: "number",
-    doc: "Share of the battery's capacity left at the end; undefined on the mains.",
+    doc: "Share of the battery's capacity left at the end; undefined for mains-powered nodes.",
     isOptional: true,
   },
   diedS: {
     type: "number",
-    doc: "When it died, from the run's begin; undefined where it lives.",
+    doc: "When it died, from the start of the run; undefined where it lives.",
     unit: "s",
     isOptional: true,
   },
   events: {
     type: "integer",
-    doc: "Events of its truth, counted per member; undefined where nothing says what matters.",
+    doc: "Its ground-truth events, counted per subscriber; undefined where no alarm is defined.",
     isOptional: true,
   },
-  missedEvents: { type: "integer", doc: "Of these, the ones that a member did not detect.", isOptional: true },
+  missedEvents: { type: "integer", doc: "Of these, the ones that a subscriber did not detect.", isOptional: true },
   falseAlarms: {
     type: "integer",
-    doc: "Alarms that members raised about it outside every event; undefined as above.",
+    doc: "Alarms that subscribers raised about it outside every event; undefined as above.",
     isOptional: true,
   },
 } as const satisfies Columns;
@@ -92,13 +102,13 @@ const nodes = {
 /** Per protocol and interval of the run: 200 intervals of equal width; fewer above 5,000 nodes. */
 const timeline = {
   protocol,
-  startS: { type: "number", doc: "Begin of the interval.", unit: "s" },
+  startS: { type: "number", doc: "Start of the interval.", unit: "s" },
   endS: { type: "number", doc: "Its end.", unit: "s" },
   transmissions: { type: "integer", doc: "Messages originated in it." },
   framesOnAir: { type: "integer", doc: "Frames whose transmission began in it." },
   bytesOnAir: { type: "integer", doc: "Their bytes.", unit: "B" },
   airtimeS: { type: "number", doc: "Their time on the air.", unit: "s" },
-  deliveries: { type: "integer", doc: "Messages handed to members of the audience." },
+  deliveries: { type: "integer", doc: "Messages delivered to subscribers." },
   energyJ: { type: "number", doc: "Energy that battery-powered nodes drew in it.", unit: "J" },
   batteryLeftMean: {
     type: "number",
@@ -119,7 +129,7 @@ const latencies = {
 /** What chosen nodes really measured: a row where the value changes; of long courses, so many that a drawing looks the same. Where beliefs rest on a value, there is a row for it. */
 const truth = {
   node,
-  atS: { type: "number", doc: "From the run's begin; the value holds until the next row.", unit: "s" },
+  atS: { type: "number", doc: "From the start of the run; the value holds until the next row.", unit: "s" },
   value: {
     type: "number",
     doc: "The true value; undefined while the sensor is absent.",
@@ -132,10 +142,10 @@ const truth = {
 const beliefs = {
   protocol,
   node,
-  atS: { type: "number", doc: "From the run's begin; the belief holds until the next row.", unit: "s" },
+  atS: { type: "number", doc: "From the start of the run; the estimate holds until the next row.", unit: "s" },
   value: {
     type: "number",
-    doc: "The belief; undefined where there is none from here on.",
+    doc: "The estimate; undefined where there is none from here on.",
     unit: "sensor",
     isOptional: true,
   },
@@ -152,10 +162,10 @@ const events = {
   node,
   startS: { type: "number", doc: "When the event began.", unit: "s" },
   endS: { type: "number", doc: "When it ended.", unit: "s" },
-  detected: { type: "boolean", doc: "Whether the member of whom the beliefs are shown detected it." },
+  detected: { type: "boolean", doc: "Whether the subscriber whose estimates are shown detected it." },
   delayS: {
     type: "number",
-    doc: "From its begin to its detection; undefined where it was missed.",
+    doc: "From its start to its detection; undefined where it was missed.",
     unit: "s",
     isOptional: true,
   },
@@ -167,12 +177,12 @@ const heard = {
   node,
   startS: { type: "number", doc: "When the first text about it was written.", unit: "s" },
   endS: { type: "number", doc: "When it ended.", unit: "s" },
-  about: { type: "text", doc: "What it was, as the sensor's truth says." },
+  about: { type: "text", doc: "What it was, according to the ground truth." },
   text: { type: "text", doc: "The first text about it." },
-  heard: { type: "boolean", doc: "Whether the first member of the audience that is judged heard of it, in any words." },
+  heard: { type: "boolean", doc: "Whether the first evaluated subscriber detected it, in any wording." },
   delayS: {
     type: "number",
-    doc: "From its begin to the arrival of the first text about it; undefined where it stayed unheard.",
+    doc: "From its start to the arrival of the first text about it; undefined where it stayed unheard.",
     unit: "s",
     isOptional: true,
   },
@@ -193,28 +203,28 @@ const links = {
 const losses = {
   protocol,
   cause: { type: "text", doc: "Why the frame was lost." },
-  frames: { type: "integer", doc: "How many." },
+  frames: { type: "integer", doc: "Number of frames." },
 } as const satisfies Columns;
 
 /** Per protocol that keeps a rhythm: how well its nodes agree, at 200 instants, and more often at first. */
 const coherence = {
   protocol,
-  atS: { type: "number", doc: "From the run's begin.", unit: "s" },
+  atS: { type: "number", doc: "From the start of the run.", unit: "s" },
   orderParameter: {
     type: "number",
-    doc: "Kuramoto's r of the nodes' phases: 1 in step, near 0 where they are spread evenly.",
+    doc: "Kuramoto's r of the nodes' phases: 1 when phase-locked, near 0 where they are spread evenly.",
   },
-  inStepShare: { type: "number", doc: "Share of the living nodes that are in step by their own judgement." },
+  inStepShare: { type: "number", doc: "Share of the living nodes that are phase-locked by their own criterion." },
 } as const satisfies Columns;
 
 /** The same by node, of up to 48 nodes. */
 const phases = {
   protocol,
   node,
-  atS: { type: "number", doc: "From the run's begin.", unit: "s" },
+  atS: { type: "number", doc: "From the start of the run.", unit: "s" },
   aheadS: {
     type: "number",
-    doc: "By how much its beat is ahead of the middle of all; undefined of nodes that are not up.",
+    doc: "Phase offset from the mean of all nodes; undefined for nodes that are down.",
     unit: "s",
     isOptional: true,
   },

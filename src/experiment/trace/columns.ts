@@ -16,9 +16,9 @@ export interface TraceColumn {
 
 export const TRACE_COLUMNS = {
   row: { type: "int32", doc: "Number of the row, from 0 on, in the order in which things happened." },
-  timeUs: { type: "int64", doc: "When, from the run's begin.", unit: "us" },
+  timeUs: { type: "int64", doc: "When, from the start of the run.", unit: "us" },
   node: { type: "text", doc: "The node concerned." },
-  kind: { type: "text", doc: "What happened: a kind of event, something about a frame or a message, a fact." },
+  kind: { type: "text", doc: "What happened: a kind of event, something about a frame or a message, a counter." },
   group: { type: "text", doc: "Of the kind: event (of the simulation), frame, message, or node." },
   cause: { type: "int32", doc: "The row that caused it, an earlier one; -1 where nothing in the trace did." },
   peer: {

@@ -43,14 +43,14 @@ function frameWords(trace: StoredTrace, row: number, kind: string): string {
   const to = peer === null ? "all in range" : peer;
   if (kind === FRAME_KINDS.queued) return `has a frame of ${bytes} to send to ${to}`;
   if (kind === FRAME_KINDS.onAir) return `begins to transmit ${bytes} to ${to}`;
-  if (kind === FRAME_KINDS.copies) return `has repeated it ${trace.a[row]} times for sleepers`;
-  if (peer === trace.node[row]) return `gives a frame up (${kind})`;
-  return kind === "received" ? `receives the frame of ${peer}` : `does not receive the frame of ${peer} (${kind})`;
+  if (kind === FRAME_KINDS.copies) return `has repeated it ${trace.a[row]} times for sleeping receivers`;
+  if (peer === trace.node[row]) return `drops a frame (${kind})`;
+  return kind === "received" ? `receives the frame from ${peer}` : `does not receive the frame from ${peer} (${kind})`;
 }
 
 function messageWords(trace: StoredTrace, row: number, kind: string): string {
   const message = messageName(trace.origin[row] ?? "", trace.timestampMs[row]);
   if (kind === NODE_KINDS.published) return `publishes ${message}, sample ${trace.a[row]}`;
   const hops = trace.a[row];
-  return `learns of ${message}${hops > 0 ? ` after ${hops} hop${hops === 1 ? "" : "s"}` : ""}`;
+  return `receives ${message}${hops > 0 ? ` after ${hops} hop${hops === 1 ? "" : "s"}` : ""}`;
 }

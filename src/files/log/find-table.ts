@@ -105,7 +105,7 @@ function withoutTimes(tables: readonly Table[], fileName: string, isJson: boolea
   }
   return new LogError({
     path: "timestamp",
-    cause: `No column of ${fileName} says when (${quotedCells(table.first)})`,
+    cause: `No column of ${fileName} holds a time (${quotedCells(table.first)})`,
     cure: "Name the column with --timestamp; write times as 2026-03-14 13:00:00, or say in the name what they count, such as time (s)",
   });
 }

@@ -154,7 +154,7 @@ function newestFirst(backwards: number, fileName: string): SettingError {
     path: "file",
     found: `${backwards} rows of ${fileName} older than the row before`,
     expected: "rows in the order of time",
-    hint: "Sort the file with the oldest row first, or name the column that tells its nodes apart (node: …).",
+    hint: "Sort the file with the oldest row first, or name the column that identifies its nodes (node: …).",
   });
 }
 

@@ -31,7 +31,7 @@ const EXPECTED = "columns named name, latitude and longitude (or name, x and y i
 export function placesIn(text: string, path: string): readonly NamedPlace[] {
   const places = /^\uFEFF?\s*\{/u.test(text) ? fromGeoJson(text, path) : fromTable(text, path);
   if (places.length > 0) return places;
-  throw new SettingError({ path: "path", found: `no place in ${path}`, expected: "a place for each node" });
+  throw new SettingError({ path: "path", found: `no position in ${path}`, expected: "a position for each node" });
 }
 
 /** Whether a table has places beside what else it says. */

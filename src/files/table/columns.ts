@@ -110,7 +110,7 @@ function position(setting: string, name: string, columns: readonly string[], fil
 function twoWaysToTellNodes(value: string, node: string): SettingError {
   return new SettingError({
     path: "value",
-    found: `several columns (${quoted(value)}) beside the column ${quoted(node)}, which tells nodes apart`,
+    found: `several columns (${quoted(value)}) beside the column ${quoted(node)}, which identifies nodes`,
     expected: "either a column of readings for each node, or one column of readings and one of the nodes' names",
   });
 }

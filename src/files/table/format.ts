@@ -92,7 +92,7 @@ export const formatParameters = describe({
   metricColumn: {
     type: "text",
     optional: true,
-    doc: "Column that says which quantity a row holds, where one column has several.",
+    doc: "Column that names which quantity a row holds, where one column has several.",
   },
   metric: { type: "text", optional: true, doc: "The quantity that is read of them." },
   quality: {

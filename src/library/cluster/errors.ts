@@ -43,7 +43,7 @@ export function errorSentence(results: readonly Result[]): string {
     const all = toldErrors(kind).toSorted((one, other) => Math.abs(one) - Math.abs(other));
     const fast = all.filter((error) => error > 0).length;
     const median = Math.abs(all[all.length >> 1]!);
-    return `${wholePercent(median)} for ${NAMES[kind]} (${all.length} published clusters, ${fast} of them slower than told, the worst by ${wholePercent(Math.abs(all.at(-1)!))})`;
+    return `${wholePercent(median)} for ${NAMES[kind]} (${all.length} published clusters, ${fast} of them slower than predicted, the worst by ${wholePercent(Math.abs(all.at(-1)!))})`;
   });
   return `Such answers miss what others measured by a median of ${listWords(errors)}.${manyWords(results)}`;
 }
@@ -57,5 +57,5 @@ function manyWords(results: readonly Result[]): string {
   if (split.length < MANY) return "";
   const reached = toldErrors("tensor", MANY).map((error) => 1 / (1 + error));
   const [least, most] = [Math.min(...reached), Math.max(...reached)];
-  return ` The ${reached.length} of ${MANY} machines wrote ${wholePercent(least)} to ${wholePercent(most)} of what is told, and nobody knows for certain why.`;
+  return ` The ${reached.length} of ${MANY} machines wrote ${wholePercent(least)} to ${wholePercent(most)} of the prediction; the cause is not known.`;
 }

@@ -105,7 +105,7 @@ class Reader {
   count(what: string, most: number): number {
     const count = this.uint64();
     if (count <= most) return count;
-    throw new ModelFileError(`its header tells of ${count} ${what}: it is damaged, or big-endian`);
+    throw new ModelFileError(`its header declares ${count} ${what}: it is damaged, or big-endian`);
   }
 
   text(most: number): string {

@@ -64,7 +64,7 @@ export function networkOf(text: string | undefined): Network {
   return withFigures(network ?? "gigabit", { roundTripUs, bitRate, isNamed: network !== undefined, isAssumed: !text });
 }
 
-const EXPECTED = `expected ${Object.keys(NAMES).join(", ")}, or how long a message takes there and back, such as "40 ms" (ping tells it).`;
+const EXPECTED = `expected ${Object.keys(NAMES).join(", ")}, or a round-trip time, such as "40 ms" (measure it with ping).`;
 
 interface Said {
   readonly roundTripUs: number | undefined;

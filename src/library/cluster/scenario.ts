@@ -6,7 +6,7 @@ import type { Network } from "./network.ts";
 import { expectedSpeed, type Machine, type Part, type Question, type Way } from "./ways.ts";
 
 const COMMENT =
-  'Written by "resonance cluster". Change what you know better, then: npx resonance run FILE, or npx resonance sweep FILE';
+  'Written by "resonance cluster". Adjust the values to your machines, then: npx resonance run FILE, or npx resonance sweep FILE';
 /** Tokens that the slowest way writes, at least: own choice, so that delays that vary even out. */
 const TOKENS = 30;
 const TOKENS_FEWEST = 4;

@@ -45,12 +45,12 @@ export function scenarioText(facts: LogFacts, suggestion: Suggestion, { unit, al
   const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
   const { range, tolerance, threshold, dimensions } = suggestion;
   return `# A first scenario for ${printable(fileName)}: ${count(rows)} readings over ${duration(spanS)}, one every ${duration(periodS)}.
-# Comments say why a value was chosen. Change what you know better; "resonance list" tells what there is.
+# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
 title: ${yamlText(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
 seed: "1"
 ${durationLine(facts)}
 
-# No log tells the board, the distances and the battery: these are examples, put in yours ("resonance list boards").
+# Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
 ${nodesComment(facts)}
 ${plantLines(facts.isShared ? facts.nodes : undefined)}
 
@@ -58,8 +58,8 @@ ${sensorLines(facts)}
 
 ${alarm === undefined ? audienceLines(facts, suggestion, value) : givenAudienceLines(facts, suggestion, value, alarm)}
 
-# For Resonance: all readings of the log, and a tenth to spare on either side. Values beyond look alike to it.
-${dimensions === undefined ? "" : `# So many dimensions tell ${value(tolerance)} apart in this range; they make longer messages.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
+# For Resonance: all readings of the log, and a tenth to spare on either side. Values outside it are indistinguishable.
+${dimensions === undefined ? "" : `# This many dimensions resolve ${value(tolerance)} in this range; they make longer messages.\n`}encoder: { kind: level-hdc, range: [${value(range[0])}, ${value(range[1])}]${dimensions === undefined ? "" : `, dimensions: ${dimensions}`} }
 
 # What is compared: to send every reading; to send changes of more than the tolerance; and Resonance, as sensitive as that
 # (${threshold} of the encoder's range is ${value(tolerance)}).
@@ -84,9 +84,9 @@ ${
 }  board: nrf52840
   gateways: 1
   placement: { kind: grid, spacing: 25 m }
-  mains: relays # nodes that relay for others have a socket, as with Thread and Zigbee. If all run on batteries: none
-radio: { kind: ieee802154, txPower: 0 dBm, leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and ask for messages as often as OpenThread does
-reporting: zigbee2mqtt # reports at least 10 s apart, but alarms at once; at most an hour of silence
+  mains: relays # relays are mains-powered, as with Thread and Zigbee. If all run on batteries: none
+radio: { kind: ieee802154, txPower: 0 dBm, leaves: { kind: sleepy-leaf, pollInterval: 236 s } } # the others sleep, and poll as often as OpenThread does
+reporting: zigbee2mqtt # reports at least 10 s apart, but alarms at once; a heartbeat every hour
 channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
 battery: { kind: linear, capacity: 2000 mAh }`;
 }
@@ -104,7 +104,7 @@ function durationLine({ nodes, rows, isShared, spanS, periodS }: LogFacts): stri
 
 function nodesComment({ columns: { node }, isShared, nodes }: LogFacts): string {
   return isShared
-    ? `# The log is of one sensor: ${nodes} nodes read it, each from another place in it on.`
+    ? `# The log is of one sensor: ${nodes} nodes read it, each from a different offset.`
     : `# The log has ${count(nodes)} nodes (${node === undefined ? "a column each" : `column ${printable(node)}`}). With a greater count, they are copied: count: ${10 * nodes}`;
 }
 
@@ -148,7 +148,7 @@ function audienceLines(
   value: (one: number) => string,
 ): string {
   const lines = [
-    "# What must not be missed? No log tells it, so put in the limits that matter to you. These are examples that the log reaches,",
+    "# What must not be missed? The log does not define it, so enter the limits that matter to you. These are examples that the log reaches,",
     "# so that a first run shows what each protocol misses. Smaller differences than the tolerance count as none: it is one and a",
     "# half usual steps from one reading to the next.",
     "audience:",

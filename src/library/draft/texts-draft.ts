@@ -19,12 +19,12 @@ export function draftOfTexts(settled: SettledTexts, path: string) {
   const isShared = nodes.length === 1;
   const spanS = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0) / 1e6;
   const text = `# A first scenario for ${printable(fileName)}: ${count(rows.values.length)} messages over ${duration(spanS)}, one every ${duration(periodUs / 1e6)}.
-# Comments say why a value was chosen. Change what you know better; "resonance list" tells what there is.
+# Comments say why a value was chosen. Adjust the values to your deployment; "resonance list" shows all settings.
 title: ${yamlText(`Is MQTT or Resonance better for ${printable(fileName)}?`)}
 seed: "1"
 
-# No log tells the board, the distances and the battery: these are examples, put in yours ("resonance list boards").
-${isShared ? `# The log does not tell nodes apart: ${SHARED_BY} nodes read it, each from another place in it on.\n` : ""}${plantLines(isShared ? SHARED_BY : undefined)}
+# Board, distances and battery are not in the log: replace these examples with yours ("resonance list boards").
+${isShared ? `# The log has no node column: ${SHARED_BY} nodes read it, each from a different offset.\n` : ""}${plantLines(isShared ? SHARED_BY : undefined)}
 
 sensor:
   kind: text
@@ -40,7 +40,7 @@ audience: { who: sink, grace: ${secondsText(periodUs / 1e6)} } # a message still
 encoder: { kind: letter-grams }
 
 # What is compared: to send every message; to leave out those that are the same letter by letter; and Resonance, which leaves out
-# those that are similar. The higher its threshold, the more it leaves out, news too: "resonance encoders" measures how much.
+# those that are similar. The higher its threshold, the more it leaves out, real changes too: "resonance encoders" measures how much.
 protocols:
   mqtt: { payload: compact }
   mqtt-deadband: { delta: 0, payload: compact }
@@ -63,11 +63,11 @@ function eventLine({ columns: { event }, eventValues, priority }: SettledTexts):
   if (event !== undefined) {
     const values =
       eventValues && `\n  eventValues: [${eventValues.map(yamlText).join(", ")}] # the values of it that count`;
-    return `  event: ${yamlText(event)} # says what a message is about: these are the events that must not be missed${values ?? ""}`;
+    return `  event: ${yamlText(event)} # the topic of a message: these are the events that must not be missed${values ?? ""}`;
   }
   if (priority !== undefined) {
     const values = priority.values.map(yamlText).join(", ");
-    return `  # event: ${yamlText(priority.column)} # with those of its values that must not be missed; without them nothing tells what silence misses\n  # eventValues: [${values}]`;
+    return `  # event: ${yamlText(priority.column)} # with those of its values that must not be missed; without them missed events are not known\n  # eventValues: [${values}]`;
   }
-  return "  # event: COLUMN # if a column says what a message is about; without it nothing tells what silence misses";
+  return "  # event: COLUMN # if a column holds the topic of a message; without it missed events are not known";
 }

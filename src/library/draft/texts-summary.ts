@@ -52,7 +52,7 @@ export function textsText(facts: InspectedTexts): string {
 
 function withoutEvents(priority: InspectedTexts["priority"]): string {
   if (priority !== null) return askedOf(priority);
-  return "no column, such as event, says what a text is about: what silence misses stays unknown";
+  return "no column, such as event, holds the topic of a text, so missed events are not known";
 }
 
 /** Asks which values of a priority count, with an example. */
@@ -60,7 +60,7 @@ export function askedOf({ column, values }: Priority): string {
   const named = values.map((value) => quotedText(value));
   const listed = `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
   const example = JSON.stringify(`${column}=${values.find(isGrade) ?? values[0]}`);
-  return `${quotedText(column)} says ${listed}: which of these must not be missed? Say it with --event ${example}; until then what silence misses is not known`;
+  return `${quotedText(column)} says ${listed}: which of these must not be missed? Specify it with --event ${example}; until then missed events are not known`;
 }
 
 /** The facts as a sentence. */

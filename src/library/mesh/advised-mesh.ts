@@ -58,7 +58,7 @@ export function advisedMesh({ mesh, paths, title, file, said }: AskedMesh): Advi
   }
   if (!plan.hasLinks)
     throw new SaidError(
-      "Most nodes are too far from each other for their radios: neighbour tables say who hears whom.",
+      "Most nodes are too far from each other for their radios: neighbour tables would give the actual links.",
     );
   return { plan, ways: waysOf(plan, byLinks(plan)), basis: plan.isMeasured ? "all" : "unrated", scenario: undefined };
 }

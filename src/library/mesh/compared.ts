@@ -43,9 +43,7 @@ export function verdictOf({ one, other, isMore }: Compared): -1 | 0 | 1 {
 }
 
 export function sure(worlds: number): string {
-  return worlds === 1
-    ? ", in the only world that was simulated: others may differ"
-    : `, in each of ${seedsWords(worlds)}`;
+  return worlds === 1 ? ", with a single seed: others may differ" : `, in each of ${seedsWords(worlds)}`;
 }
 
 export function unsure({ one, other, isMore }: Compared): string {

@@ -69,7 +69,7 @@ export function meshScenario(plan: MeshPlan, { paths, title, isOpen, relays = []
   const places = { kind: "file", path: paths.places ?? paths.mesh };
   const gatewayNodes = { gatewayNodes: gateways };
   const lines = [
-    `# Drafted by "resonance advise" from ${JSON.stringify(paths.mesh)}. Change what you know better; "resonance list" tells what there is.`,
+    `# Drafted by "resonance advise" from ${JSON.stringify(paths.mesh)}. Adjust the values to your deployment; "resonance list" shows all settings.`,
     `title: ${writtenOf(title)}`,
     'seed: "1"',
     "duration: 6 h",
@@ -85,11 +85,11 @@ export function meshScenario(plan: MeshPlan, { paths, title, isOpen, relays = []
     ...(hasLinks || isOpen || system === "thread"
       ? []
       : [
-          "# Nobody measured who hears whom: this is a flat town, with antennas 1 m above the ground (Meshtasticator, model 5).",
+          "# No links were measured: this is a flat town, with antennas 1 m above the ground (Meshtasticator, model 5).",
           `channel: { pathLoss: ${writtenOf(TOWN)} }`,
         ]),
     "",
-    "# No file says what the nodes measure: an example, the temperature outside, with heat and frost that somebody wants to know of.",
+    "# The file has no sensor data. As an example: outdoor temperature, with alarms for heat and frost.",
     `sensor: { kind: episodes, every: 5 min, baseline: 15 °C, noise: 0.3 °C, episode: { every: 12 h, lasts: ${ALARM.lasts}, magnitude: [5 °C, 10 °C] } }`,
     `audience: { who: sink, tolerance: 2 °C, alarm: { outside: [${ALARM.outside.join(", ")}], example: true }, grace: 30 min }`,
     "",

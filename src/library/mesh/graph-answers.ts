@@ -39,7 +39,7 @@ function unmeasuredAnswers(system: MeshSystem): readonly MeshAnswer[] {
   return [
     {
       question: "Who is cut off if a node fails? Who hears nobody? Who should relay?",
-      answer: `Not known: nobody measured who hears whom. To find out, ${WAYS_TO_KNOW[system]}.`,
+      answer: `Not known: no links were measured. To find out, ${WAYS_TO_KNOW[system]}.`,
     },
   ];
 }

@@ -113,7 +113,7 @@ function relayAnswer(ways: NamedWays, { system, most }: MeshQuestions): string {
     );
   const all = counted(names.length - gateways.length, "node");
   const many = relays.length > 8 ? `${counted(relays.length, "node")}, ${named(relays)},` : named(relays);
-  const enough = `${many} ${relays.length === 1 ? "is" : "are"} enough: ${count(reached)} of ${all} then reach ${goal}, even if nobody else passes anything on.`;
+  const enough = `${many} ${relays.length === 1 ? "is" : "are"} enough: ${count(reached)} of ${all} then reach ${goal}, even if no other node forwards.`;
   const weak = relays.filter(ways.isOnBattery);
   const power =
     weak.length === 0 ? "" : ` Of these, ${named(weak)} ${weak.length === 1 ? "runs" : "run"} on batteries.`;

@@ -52,7 +52,7 @@ export function weakAnswers(arriving: ReadonlyMap<string, number>, most = NAMED)
   return [
     {
       question: "Whose readings get lost?",
-      answer: `Those of ${counted(weak.length, "node")}, of which fewer than ${shareWords(WEAK)} arrive in the world that was looked at: ${listed(told, most)}.`,
+      answer: `Those of ${counted(weak.length, "node")}, of which fewer than ${shareWords(WEAK)} arrive in the run that was examined: ${listed(told, most)}.`,
     },
   ];
 }

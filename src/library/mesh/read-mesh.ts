@@ -27,7 +27,7 @@ export function meshOf(text: string, fileName: string): KnownMesh | undefined {
   if (places.length === 0 && links.length === 0) return undefined;
   for (const { where, hearer, heard } of links)
     for (const name of [hearer, heard]) if (!nodes.has(name)) nodes.set(name, { name, where });
-  const kind = isGeoJson ? "GeoJSON" : links.length > 0 ? "a neighbour table" : "a list of places";
+  const kind = isGeoJson ? "GeoJSON" : links.length > 0 ? "a neighbour table" : "a list of positions";
   return { kind, nodes: [...nodes.values()], links };
 }
 

@@ -46,7 +46,7 @@ export function moreOften(more: Arm, often: Arm): string | undefined {
   const hasRoom = most.one < BUSY;
   if (!isFewer(few, many)) {
     const isLess = many.missed - few.missed > WORTH * many.events;
-    return `${isLess ? "Perhaps" : "Hardly"}: ${missed}${isLess ? ", which may be chance" : ""}. The channel is ${channel}.`;
+    return `${isLess ? "Perhaps" : "Hardly"}: ${missed}${isLess ? ", which may be random variation" : ""}. The channel is ${channel}.`;
   }
   return hasRoom
     ? `Yes: ${missed}. The channel has room for it: it is ${channel}.`

@@ -17,7 +17,7 @@ export function simulatedAnswers(study: Study, router?: string): readonly MeshAn
   const arms = armsWith(preset, study);
   const armOf = (name: string) => arms.find(({ protocol }) => protocol === name);
   const [often, hourly, changes, more] = [CLOCK, HOURLY, CHANGES, OFTEN].map(armOf);
-  const relays = helpAnswer(often, armOf(FEW_RELAYS), "if all pass on what they hear");
+  const relays = helpAnswer(often, armOf(FEW_RELAYS), "if all nodes forward what they hear");
   const price = " A ROUTER is always on: it needs power that never ends.";
   const answers = [
     {

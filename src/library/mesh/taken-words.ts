@@ -16,8 +16,8 @@ const BASES: { readonly [basis in LinkBasis]: (links: string, preset: string) =>
   good: (links, preset) => `${links} so good that most messages get through${preset}. Worse links are left out.`,
   all: () => "All links of the file count, however bad: over the good ones, most nodes are out of reach.",
   unrated: () => "All links of the file count, since it does not say how good they are.",
-  town: () => `Who hears whom is guessed from the distances, as in a flat town. ${NO_HILLS}`,
-  open: () => `Who hears whom is guessed from the distances, as if nothing stood in the way. ${NO_HILLS}`,
+  town: () => `Links are estimated from the distances, as in a flat town. ${NO_HILLS}`,
+  open: () => `Links are estimated from the distances, as if nothing stood in the way. ${NO_HILLS}`,
 };
 
 /** @param namesFlags whether to name the flag that chooses another gateway; pages have none */
@@ -28,7 +28,8 @@ export function takenWords({ plan, ways, basis }: AdvisedMesh, namesFlags = true
   const preset = system === "meshtastic" ? " at LongFast, the preset of new devices" : "";
   const whose = BASES[basis](`${count(links)} ${links === 1 ? "link is" : "links are"}`, preset);
   const flag = namesFlags && (why === "own" || why === "middle") ? " (--gateway names another)" : "";
-  const left = unplaced === 0 ? "" : ` ${count(unplaced)} without a place ${unplaced === 1 ? "is" : "are"} left out.`;
+  const left =
+    unplaced === 0 ? "" : ` ${count(unplaced)} without a position ${unplaced === 1 ? "is" : "are"} left out.`;
   return `${mesh.kind.charAt(0).toUpperCase()}${mesh.kind.slice(1)}, with ${count(mesh.nodes.length)} nodes. Readings arrive at ${listed(gateways)}${REASONS[why]}${flag}. ${whose}${left}`;
 }
 

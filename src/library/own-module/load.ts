@@ -19,8 +19,8 @@ const STACK_DEPTH = 50;
 
 /** What helps where a module does not load, by the error's code and message. */
 const CURES: readonly (readonly [RegExp, string])[] = [
-  [/UNSUPPORTED_TYPESCRIPT_SYNTAX/, "Node only leaves types out: no enum, namespace or parameter property"],
-  [/REQUIRE_ASYNC_MODULE/, "it and its imports must not await at their top, as the main entry of resonance-sim does"],
+  [/UNSUPPORTED_TYPESCRIPT_SYNTAX/, "Node only strips types: no enum, namespace or parameter property"],
+  [/REQUIRE_ASYNC_MODULE/, "it and its imports must not use top-level await, as the main entry of resonance-sim does"],
   [/does not provide an export named/, "import types by import type { … }"],
   [/REQUIRE_CYCLE_MODULE/, "put the definition into a file that runs no simulation itself"],
 ];

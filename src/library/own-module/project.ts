@@ -35,9 +35,9 @@ export function writeProject(family: OwnFamily, folder: string): readonly string
   const name = basename(place);
   if (!NAME.test(name) || isBuiltIn(family, name) || name === "resonance-sim")
     throw new FolderError(
-      `${JSON.stringify(name)} will not do as a name: take up to 32 small letters, digits and hyphens that name no ${family} of resonance-sim, such as my-${family}.`,
+      `${JSON.stringify(name)} is not a valid name: use up to 32 lower-case letters, digits and hyphens that name no ${family} of resonance-sim, such as my-${family}.`,
     );
-  if (existsSync(place)) throw new FolderError(`${folder} is there already, and stays as it is. Take another name.`);
+  if (existsSync(place)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
   const example = (ending: string) => {
     // All parts of a world share one test.
     const own = join(PACKAGE, `scenarios/own/my-${family}${ending}`);

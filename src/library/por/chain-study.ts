@@ -89,7 +89,7 @@ function requireSound({ chainLength, noiseLevel, lockStrength, iterations, chain
     (lockStrength >= 0 && lockStrength < LARGEST_STRENGTH) ||
       `With a lock strength of ${lockStrength} values grow without end. Give 0 or more, and less than ${LARGEST_STRENGTH}.`,
     wholeFrom(iterations, 3) || `${iterations} iterations have no middle. Give a whole number from 3 on.`,
-    wholeFrom(chains, LEAST_CHAINS) || `${chains} chains are too few to tell. Give ${LEAST_CHAINS} or more.`,
+    wholeFrom(chains, LEAST_CHAINS) || `${chains} chains are too few for an estimate. Give ${LEAST_CHAINS} or more.`,
     chainLength * iterations * chains <= MOST_VALUES ||
       `${chains} chains of ${chainLength} values take too long for ${iterations} iterations. Give fewer of them.`,
   ].find((sentence) => sentence !== true);

@@ -65,7 +65,7 @@ const SILENT: Turn = { input: "", a_output: "", b_output: "" };
 
 function gainOf(task: string, soloScore: number | undefined, turns: readonly Turn[]): TaskGain {
   if (soloScore === undefined)
-    throw new QuestionError(`Nobody solved the task ${task} alone. Give the solo answers of the same tasks.`);
+    throw new QuestionError(`There is no solo answer for the task ${task}. Give the solo answers of the same tasks.`);
   if (turns.length === 0) throw new QuestionError(`The task ${task} has no turns. Give at least one, or leave it out.`);
   const taskScore = Math.min(1, 0.5 + turns.length * 0.05);
   const harmonicScore = nearness(turns.map(({ a_output, b_output }) => distance(a_output, b_output)));

@@ -33,10 +33,10 @@ export function flipPlanOf({ file, axes, opened, cells, open }: Base): FlipPlan 
   const swept = axes.find(({ isChoice }) => !isChoice);
   if (swept !== undefined) {
     const path = swept.paths.join(" with ");
-    const hint = `give it one value, as in --set ${swept.paths[0]}=${swept.steps[0]![0]}; --flip varies circumstances by itself`;
+    const hint = `give it one value, as in --set ${swept.paths[0]}=${swept.steps[0]![0]}; --flip varies the factors itself`;
     const fault = {
       found: `several values of ${path}`,
-      expected: "one set of circumstances, whose verdict may turn",
+      expected: "a single combination of factors, whose conclusion --flip tests",
       hint,
     };
     throw new ScenarioError([problemAt(place, ["sweep"], fault, "")]);

@@ -38,7 +38,7 @@ export async function merge(out: string, folders: readonly string[]): Promise<Me
       parts.push(await partIn(folder));
     }
     const [first, ...others] = parts;
-    if (first === undefined) throw new SweepStoreError("There is nothing to join: name the folders of the shards.");
+    if (first === undefined) throw new SweepStoreError("There is nothing to merge: name the folders of the shards.");
     for (const { store } of parts) checkPlan(store);
     for (const other of others) refuseUnlike(first, other);
     claim(out, STUDY_FILES);
@@ -65,15 +65,15 @@ function refuseUnlike(one: Part, other: Part): void {
   const differing = differingFiles(one.store, other.store);
   if (differing.length > 0)
     throw new SweepStoreError(
-      `${both} were simulated with different content of ${differing.join(", ")}. Give every machine the same file, run the same commands again for those that had another one, then join them.`,
+      `${both} were simulated with different content of ${differing.join(", ")}. Give every machine the same file, run the same commands again for those that had another one, then merge them.`,
     );
   if (one.planned.fingerprint !== other.planned.fingerprint)
     throw new SweepStoreError(
-      `${both} hold different studies: the scenario, its files or what is varied differ. Join shards of one command only.`,
+      `${both} hold different studies: the scenario, its files or what is varied differ. Merge shards of one command only.`,
     );
   if (one.planned.code !== other.planned.code)
     throw new SweepStoreError(
-      `${both} were simulated by different versions, whose results may differ. Run the older one's command again with the newer version, then join them.`,
+      `${both} were simulated by different versions, whose results may differ. Run the older one's command again with the newer version, then merge them.`,
     );
 }
 

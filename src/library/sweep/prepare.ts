@@ -5,9 +5,9 @@ import { isPlanWhole } from "../../experiment/sweep/sums.ts";
 import type { StudyPlan } from "./plan.ts";
 
 const REPLACED =
-  "The folder's page and verdict will be those of this sweep. Earlier results are kept, and the earlier command shows them again; to keep both pages, give this sweep a folder of its own with --out.";
+  "The folder's page and summary will be replaced by this sweep's. Earlier results are kept, and the earlier command shows them again; to keep both pages, give this sweep its own folder with --out.";
 
-const DAMAGED = "What the folder said of the sweep's settings was damaged: it has been written again.";
+const DAMAGED = "The sweep's stored settings were damaged and have been rewritten.";
 
 /** Writes the plan where it is a new one. Returns sentences on what that means for results that are there. */
 export function prepare(store: SweepStore, plan: StudyPlan, code: string): readonly string[] {
@@ -32,5 +32,5 @@ export function prepare(store: SweepStore, plan: StudyPlan, code: string): reado
 
 /** Another version may also describe the same scenario in another way. */
 function changeOf(before: Planned, code: string): string {
-  return before.code === code ? "The scenario, or what is varied," : "The simulation's code";
+  return before.code === code ? "The scenario, or a swept parameter," : "The simulation's code";
 }

@@ -49,7 +49,7 @@ export async function readCell(
   try {
     const [header, planned] = [headerIn(store), plannedIn(store)];
     if (header === undefined || planned === undefined)
-      throw new SweepStoreError(`The sweep in ${folder} has not begun yet: start it again.`);
+      throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
     checkPlan(store);
     checkSelection(store, header, { folder, cell, seed });
     const arms = store

@@ -17,7 +17,7 @@ export async function storedStudy(folder: string, more: readonly string[] = []):
   const store = await SweepStore.open(join(folder, RESULTS_FILE), "read");
   try {
     const header = headerIn(store);
-    if (header === undefined) throw new SweepStoreError(`The sweep in ${folder} has not begun yet: start it again.`);
+    if (header === undefined) throw new SweepStoreError(`The sweep in ${folder} has not started yet: start it again.`);
     checkPlan(store);
     const study = readStudy(store, { ...header, ...worldIn(store) }, more);
     const missing = gapWords(gapsIn(store, study.code, study.seeds, header.dropped));

@@ -13,7 +13,7 @@ import type { SweepAnswer, SweepJob, WorldFacts } from "./port.ts";
 
 const MS_PER_S = 1000;
 /** Stands for the file in messages. */
-const WORLD = "a world of the sweep";
+const WORLD = "a run of the sweep";
 /** Nobody has the text that such a place is in. */
 const PLACE = new RegExp(`${WORLD}:\\d+:\\d+ `, "g");
 
@@ -89,7 +89,7 @@ export function* simulation(
       const reason =
         error instanceof SetupError || own.length > 0
           ? reasonOf([setupProblem(request, opened.scenario, error)], directory)
-          : `a fault of the simulator: ${error instanceof Error ? error.message : error}`;
+          : `a bug in the simulator: ${error instanceof Error ? error.message : error}`;
       tell({ kind: "finished", finished: fail(reason), about: undefined });
     }
   }

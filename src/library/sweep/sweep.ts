@@ -201,7 +201,7 @@ class Sweep {
     const { fingerprint } = this.plan;
     if (this.store.about(PLANNED) === plannedText({ fingerprint, code: this.code })) return;
     throw new SweepStoreError(
-      "Another sweep was begun in this folder, with other settings. What is finished is kept. Start this one again, with a folder of its own.",
+      "Another sweep was started in this folder, with other settings. Finished results are kept. Start this one again in its own folder.",
     );
   }
 

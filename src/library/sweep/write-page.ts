@@ -35,7 +35,7 @@ export async function writeStudyPage(
   } catch (error) {
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
     throw new FolderError(
-      `The page could not be written to ${folder}: ${systemReason(error)}. All results are there; once that is mended, this draws it: npx resonance report ${folder}`,
+      `The page could not be written to ${folder}: ${systemReason(error)}. All results are there; once this is fixed, rebuild it with: npx resonance report ${folder}`,
     );
   }
 }

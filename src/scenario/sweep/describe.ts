@@ -3,8 +3,8 @@ import { MAXIMUM_SEEDS } from "./seeds.ts";
 
 /** What the parts are for. */
 export const STUDY_PARTS = {
-  sweep: "Settings to vary: path → list of values, or a range. A single run leaves it aside.",
-  repeat: "How often to repeat with other seeds, or which seeds. A single run leaves it aside.",
+  sweep: "Settings to vary: path → list of values, or a range. A single run ignores it.",
+  repeat: "How often to repeat with other seeds, or which seeds. A single run ignores it.",
 } as const;
 
 /** How each part is written: what it is for → an example. */

@@ -21,7 +21,7 @@ export type Group = readonly Varied[];
 export function readValues(input: unknown): readonly Written[] | Fault {
   if (isSettings(input)) {
     const [name = "count"] = Object.keys(input);
-    return { expected: "a list of values, or a range", hint: `join names by points, as in nodes.${name}: [20, 50]` };
+    return { expected: "a list of values, or a range", hint: `join names by dots, as in nodes.${name}: [20, 50]` };
   }
   const values: Written[] = [];
   for (const item of Array.isArray(input) ? input : [input]) {
@@ -40,11 +40,11 @@ export function pathFault(path: string): Fault | undefined {
   if (path === "seed") {
     return {
       found: "seeds",
-      expected: "settings of the world or of a protocol",
+      expected: "settings of the network or of a protocol",
       hint: "name seeds by repeat: { seeds: [hall-1, hall-2] }",
     };
   }
-  return isAboutStudy(path) ? { found: path, expected: "settings of the world or of a protocol" } : undefined;
+  return isAboutStudy(path) ? { found: path, expected: "settings of the network or of a protocol" } : undefined;
 }
 
 /** Whether a path leads to texts about a study, to what it expects, to its verdict, or to the parts that describe one: they are the same for all its runs. */

@@ -60,7 +60,7 @@ describe("a direct message", () => {
   });
 
   it("is for somebody, and written at some time", () => {
-    expect(() => networkOf({ messages: { every: HOUR_US } })).toThrow("for nobody");
+    expect(() => networkOf({ messages: { every: HOUR_US } })).toThrow("no destination");
     expect(() => networkOf({ messages: { to: "node-4", every: "off" } })).toThrow("never written");
   });
 });

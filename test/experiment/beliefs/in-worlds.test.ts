@@ -92,9 +92,9 @@ describe("in a world", () => {
   it("an audience of all is judged whole where it is small, and says so where it is not", () => {
     const few = runText(BASE, ["audience.who=all", "protocols={ send-all: {} }"]);
     expect(few.protocols["send-all"].metrics.events).toBe(3 * of("send-all").events!);
-    expect(few.assumptions.join()).not.toContain("drawn by the seed");
+    expect(few.assumptions.join()).not.toContain("chosen at random");
     const set = ["audience.who=all", "nodes.count=100", "sensor.every=1 s", "protocols={ send-all: {} }"];
     const many = build(scenarioOf(BASE, set), () => "");
-    expect(many.assumptions.join()).toContain("Beliefs of 5 of the 101 members are judged, drawn by the seed");
+    expect(many.assumptions.join()).toContain("Estimates are evaluated for 5 of the 101 subscribers, chosen at random");
   });
 });

@@ -36,7 +36,7 @@ describe("limits of single nodes", () => {
       ["gateway", undefined],
     ]);
     expect(assumptions).toContain(
-      "Nodes with limits of their own (audience.perNode): freezer (alarm above -12 °C, tolerance 1 °C); freezer-2 (",
+      "Nodes with individual limits (audience.perNode): freezer (alarm above -12 °C, tolerance 1 °C); freezer-2 (",
     );
   });
 

@@ -28,10 +28,10 @@ describe("a run longer than its log", () => {
 
   it("says when nothing is sampled any more", () => {
     expect(said(["duration=4 h"])).toEqual([
-      "The log ends after 1 h; nothing is sampled for the last 3 h, and lives are projected from the whole run.",
+      "The log ends after 1 h; nothing is sampled for the last 3 h, and lifetimes are projected from the whole run.",
     ]);
     expect(said(["duration=2 d", "sensor.speedup=60"])).toEqual([
-      "The log ends after 1 min; nothing is sampled for the last 1 d 23 h, and lives are projected from the whole run.",
+      "The log ends after 1 min; nothing is sampled for the last 1 d 23 h, and lifetimes are projected from the whole run.",
     ]);
   });
 
@@ -47,7 +47,7 @@ describe("a run longer than its log", () => {
 describe("the assumptions of a log", () => {
   const SHARED =
     "3 nodes read the same log, each from another offset: the first as it is, the others cyclically, its beginning after its end; a window that this turn cuts becomes two.";
-  const NO_EVENTS = expect.stringMatching(/^Nothing says which readings matter: set audience\.alarm/);
+  const NO_EVENTS = expect.stringMatching(/^No alarm is defined: set audience\.alarm/);
 
   it("say that nodes share it", () => {
     expect(runLog("", ["nodes.count=3"]).assumptions).toContain(SHARED);

@@ -134,12 +134,12 @@ describe("disturbed links by chance", () => {
       text.includes("1 of 1 fault changed nothing"),
     );
     expect(told).toHaveLength(2);
-    expect(told[0]).toContain("The first struck node-7 after 1 s.");
+    expect(told[0]).toContain("The first affected node-7 after 1 s.");
   });
 
   it("ask for a place that there is", () => {
     const at = "1 min";
-    expect(() => watched("radio", [{ who: { near: "node-7" }, at }])).toThrow("no whole place");
+    expect(() => watched("radio", [{ who: { near: "node-7" }, at }])).toThrow("an incomplete position");
     expect(() => watched("links", [{ who: { x: ["0 m", "1 m"] }, at }])).toThrow("names of nodes");
     expect(() => watched("radio", [{ who: { near: "node-77", within: "1 m" }, at }])).toThrow("node-77");
   });

@@ -150,5 +150,5 @@ it("wrong nodes replay as they were drawn, and those that change nothing are tol
   expect(replayed.result.faults).toEqual(result.faults);
   expect(replayed.digests).toEqual(digests);
   const { warnings } = watched([{ kind: "sensor-stuck", who: "gateways", at: "1 min" }]).result;
-  expect(warnings.join()).toContain("1 of 1 fault changed nothing. The first struck gateway after 1 min.");
+  expect(warnings.join()).toContain("1 of 1 fault changed nothing. The first affected gateway after 1 min.");
 });

@@ -79,7 +79,7 @@ it("asks when a fault happens, and warns of one that never does", () => {
   expect(() => watched([{ who: "relais", at: "1 min" }])).toThrow(
     'faults.0.who: found no node "relais", expected all, relays, main-relay, leaves, gateways, or the name of a node: node-1 to node-8 or gateway',
   );
-  expect(watched([{ at: "2 h" }], SHORT).result.warnings).toContain("faults[0] never happens: the run is over before.");
+  expect(watched([{ at: "2 h" }], SHORT).result.warnings).toContain("faults[0] never happens: the run ends first.");
 });
 
 it("says where an entry does not do what it reads like", () => {
@@ -87,9 +87,9 @@ it("says where an entry does not do what it reads like", () => {
     watched([fault], SHORT)
       .result.warnings.filter((text) => /faults?\[| changed nothing/.test(text))
       .join("\n");
-  expect(toldOf({ pick: 1, every: "900 d" })).toMatch(/^faults\[0\] strikes nobody in this run, by chance/);
+  expect(toldOf({ pick: 1, every: "900 d" })).toMatch(/^faults\[0\] affects no node with this seed/);
   expect(toldOf({ pick: 99, at: "1 min", for: "1 min" })).toBe(
-    "faults[0] strikes all 8 whom it may strike: `pick` asks for 99.",
+    "faults[0] affects all 8 eligible nodes: `pick` asks for 99.",
   );
   expect(toldOf({ pick: 8, at: "1 min", for: "1 min" })).toBe("");
   expect(toldOf({ kind: "clock", at: "1 min" })).toBe(

@@ -62,11 +62,11 @@ describe("nodes.mains", () => {
 
   it("says how many there are, and whose figures are shown", () => {
     const said = (mains: string) => built({ nodes: `mains: ${mains}` }).assumptions.join("\n");
-    expect(said("relays")).toContain("2 of 4 nodes are on the mains, those through which others reach a gateway");
-    expect(said("[node-2, node-3, node-4]")).toContain("3 of 4 nodes are on the mains, those that the scenario names");
+    expect(said("relays")).toContain("2 of 4 nodes are mains-powered, those through which others reach a gateway");
+    expect(said("[node-2, node-3, node-4]")).toContain("3 of 4 nodes are mains-powered, those that the scenario names");
     expect(said("none")).not.toContain("nodes.mains");
     const near = built({ nodes: `${LINE.replace("50 m", "5 m")}mains: relays`, network: RADIO }).assumptions.join("\n");
-    expect(near).toContain("None of the 4 nodes needs a socket");
+    expect(near).toContain("None of the 4 nodes needs mains power");
   });
 
   it("names nodes that exist, and enough of them to reach a gateway", () => {
@@ -107,7 +107,7 @@ describe("nodes.relays", () => {
 
   it("leads to a gateway, and names no node on the mains", () => {
     expect(() => built({ nodes: "mains: [node-2], relays: [node-2]" })).toThrow(
-      "nodes.relays: found node-2, which is on",
+      "nodes.relays: found node-2, which is mains-powered",
     );
     expect(built({ nodes: "relays: [node-2]" }).warnings.join()).toContain(
       "(node-4), and what they send counts as not",
@@ -151,7 +151,7 @@ describe("radios beside relays on the mains", () => {
   it("warn of relays that always listen on batteries while others sleep", () => {
     const warned = (radio: string, mains: string) => built(radios(radio, mains)).warnings.join("\n");
     const thread = ", listening: always-on, leaves: csl";
-    expect(warned(thread, "none")).toContain("Nodes that relay always listen here (2 of 4)");
+    expect(warned(thread, "none")).toContain("Relays always listen here (2 of 4)");
     expect(warned(thread, "relays")).toBe("");
     expect(warned(", listening: always-on", "none")).toBe("");
     expect(warned(", ccaThreshold: 0 dB, listening: lpl, leaves: sleepy-leaf", "none")).toBe("");
@@ -164,7 +164,7 @@ describe("radios beside relays on the mains", () => {
     } catch (error) {
       expect(error).toMatchObject({
         path: ["radio", "listening"],
-        hint: "write `listening: always-on, leaves: csl`, which says how all others listen",
+        hint: "write `listening: always-on, leaves: csl`, which sets the MAC mode of all others",
       });
     }
     expect(() => built(radios(", listening: csl", "none"))).toThrow("found csl, while node-2");
@@ -266,9 +266,9 @@ describe("MeshCore's repeaters beside nodes on the mains", () => {
     }).warnings.join("\n");
 
   it("are drawn among those that relay, as many as the share of all nodes says", () => {
-    expect(told("20 %", "none")).toContain("20 % of the nodes, drawn by chance");
+    expect(told("20 %", "none")).toContain("20 % of the nodes, chosen at random");
     // One of five nodes is one of three that relay, the gateway among them.
-    expect(told("20 %", "[node-2, node-3]")).toContain("33.3 % of the nodes that relay, drawn by chance");
+    expect(told("20 %", "[node-2, node-3]")).toContain("33.3 % of the nodes that relay, chosen at random");
     expect(told("60 %", "[node-2, node-3]")).toBe("");
   });
 

@@ -50,7 +50,7 @@ describe("the warning of a range that misses samples", () => {
 
   it("has the share, the samples' span and the range, above 1 % only", () => {
     expect(rangeWarnings(sampled([...inside(22), 18.2, 39.1, 31]), setting)).toEqual([
-      "12 % of the samples (18.2 … 39.1 °C) lie outside the encoder's range 20 … 30 °C and look alike.",
+      "12 % of the samples (18.2 … 39.1 °C) lie outside the encoder's range 20 … 30 °C and are indistinguishable.",
     ]);
     expect(rangeWarnings(sampled([...inside(99), 31]), setting)).toEqual([]);
     expect(rangeWarnings(sampled([...inside(98), 31]), setting)).toHaveLength(1);
@@ -62,7 +62,7 @@ describe("the warning of a range that misses samples", () => {
     const values = [25, ...new Array<number>(9999).fill(40)];
     const own = { range: [20, 30], path: ["protocols", "fine", "encoder", "range"], unit: undefined } as const;
     expect(rangeWarnings(sampled(values, false), own)).toEqual([
-      "fine: about 99.9 % of the samples (25 … 40) lie outside the encoder's range 20 … 30 and look alike.",
+      "fine: about 99.9 % of the samples (25 … 40) lie outside the encoder's range 20 … 30 and are indistinguishable.",
     ]);
   });
 

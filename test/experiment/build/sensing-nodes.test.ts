@@ -47,7 +47,7 @@ describe("more nodes than a log has", () => {
       expect(copy![0]).not.toBe(original![0]);
     }
     expect(a3![0]).not.toBe(a4![0]);
-    expect(assumptions.join()).toContain("The log has 3 nodes, the world 8: 5 are copies (A-3 of A)");
+    expect(assumptions.join()).toContain("The log has 3 nodes, the scenario 8: 5 are copies (A-3 of A)");
   });
 
   it("leave each other as they are, and differ with the seed", () => {

@@ -172,7 +172,7 @@ describe("nodes that a file places", () => {
 
   it("have to be in the file where they are counted", () => {
     const counted = "nodes: { count: 2, placement: { kind: file, path: x } }\nradio: lora";
-    expect(() => built(counted, places)).toThrow('found no place for "node-1"');
+    expect(() => built(counted, places)).toThrow('found no position for "node-1"');
     expect(built(counted, places.replace("base", "node-1").replace("roof", "node-2")).world.nodes).toHaveLength(3);
   });
 });

@@ -32,8 +32,8 @@ it("says beside battery lives how often they take faults to come back", () => {
   const result = ranWith("{ who: gateways, at: 1 h, for: 10 min }");
   const text = renderInShort(result).replace(/\s+/g, " ");
   expect(text).toContain("The gateway was down from 1:00:00 to 1:10:00 of the run.");
-  expect(text).toContain("assume that the faults of this run come back every 3 h");
+  expect(text).toContain("assume that the faults of this run recur every 3 h");
   // What comes by chance comes as often as it should, and what is gone for good does not come back.
   for (const other of ["{ who: gateways, every: 1 h, for: 1 min }", "{ who: [node-1], at: 1 h }"])
-    expect(ranWith(other).warnings.join()).not.toContain("come back");
+    expect(ranWith(other).warnings.join()).not.toContain("recur");
 });

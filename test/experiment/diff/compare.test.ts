@@ -157,9 +157,9 @@ describe("words", () => {
     const at = { atUs: 1, node: "a" };
     expect(wordsOf({ ...at, what: "death" })).toMatch(/dies/);
     expect(wordsOf({ ...at, what: "copies on air", copies: 3, airtimeUs: 90 })).toContain("3 times");
-    expect(wordsOf({ ...at, what: "frame outcome", from: "a", outcome: "queue-full" })).toContain("gives a frame up");
+    expect(wordsOf({ ...at, what: "frame outcome", from: "a", outcome: "queue-full" })).toContain("drops a frame");
     const delivery = { ...at, what: "delivery", origin: "b", timestampMs: 5, value: -0, hops: 2 } as const;
-    expect(wordsOf(delivery)).toBe("learns of b:5 (value -0, 2 hops)");
+    expect(wordsOf(delivery)).toBe("receives b:5 (value -0, 2 hops)");
     expect(wordsOf({ ...delivery, value: null })).toContain("no value");
     const frame = {
       ...at,

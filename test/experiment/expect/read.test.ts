@@ -70,11 +70,11 @@ describe("an expectation", () => {
     expect(told("missedAlarms < 1 %", none)).toEqual(unknown("it is undefined here"));
     expect(told("missedAlarms < 1 %", { ...none, unheardEvents: 0, events: 4 })).toEqual({ isMet: true, value: 0 });
     expect(told("latency median < 1 s", { latencyS: null })).toEqual(unknown("it is undefined here"));
-    expect(told("harvestedJ < 9", {})).toEqual(unknown("this result does not tell it"));
+    expect(told("harvestedJ < 9", {})).toEqual(unknown("this result does not include it"));
     const lost = { recoveryS: null, unheardAfterFaults: 2 };
     expect(told("recovers within 1 d", lost)).toEqual(unknown("2 nodes were not heard again"));
     const well = { recoveryS: null, unheardAfterFaults: null };
-    expect(told("recovers within 1 d", well)).toEqual(unknown("no fault was over before the run was"));
+    expect(told("recovers within 1 d", well)).toEqual(unknown("no fault ended before the end of the run"));
   });
 
   it("asks the low end of the range of a battery's life for a lower limit, and says so", () => {
@@ -107,7 +107,7 @@ describe("what is no expectation", () => {
     ["energy << 3 J", "expected an energy"],
     ["energy", "comparisons are"],
     ["lifeDays.projected = 1", "expected a metric"],
-    ["energy < 3 J in 100 % of worlds", "no number of worlds"],
+    ["energy < 3 J in 100 % of worlds", "no number of seeds"],
     ["", "expected a metric, a comparison and a value"],
   ])("%s", (text, told) => {
     expect(faultOf(text)).toContain(told);
@@ -169,6 +169,7 @@ describe("the names of metrics", () => {
       "tokens a second",
       "first token",
       "energy a token",
+      "energy per token",
     ];
     expect(written.map(paths)).toEqual([
       "energyJ",
@@ -181,6 +182,7 @@ describe("the names of metrics", () => {
       "falseDeathNotices",
       "tokensPerS",
       "firstTokenS.p50",
+      "answerTokenJ",
       "answerTokenJ",
     ]);
     expect(paths("constructor")).toBeUndefined();

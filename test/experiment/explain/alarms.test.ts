@@ -5,7 +5,7 @@ const struck = (fault: object) => [`faults=${JSON.stringify([{ at: "4 min", for:
 const storyOf = (set: readonly string[], protocol = "deadband") =>
   explained(set, protocol, { node: "node-1", atUs: 360e6 }).stories[0]!.sentences;
 const MISSED = "Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: never heard.";
-const BELIEVED = "So gateway believed 50 °C, learnt at 00:00.";
+const BELIEVED = "So gateway still had 50 °C, received at 00:00.";
 
 it("tells how an alarm was heard", () => {
   expect(storyOf([])).toEqual([
@@ -18,7 +18,7 @@ it.each([
   [
     "a node that does not find it worth a message",
     ["protocols.deadband.delta=30 °C"],
-    ["node-1 sent no reading of it: by its rule, the change was not worth a message (20 ≤ 30)."],
+    ["node-1 sent no reading of it: the change was below its threshold (20 ≤ 30)."],
   ],
   [
     "a gateway that is down",
@@ -49,7 +49,7 @@ it.each([
     [
       "Its sensor was stuck from 00:04 on: a fault.",
       "It told 50 °C where 70 °C was true.",
-      "node-1 sent no reading of it: by its rule, the change was not worth a message (0 ≤ 5).",
+      "node-1 sent no reading of it: the change was below its threshold (0 ≤ 5).",
     ],
   ],
 ])("names the cause: %s", (_, set, causes) => {
@@ -82,20 +82,20 @@ describe("tells why a message was late, or never came", () => {
 
   it.each(["deadband", "flood", "mqtt-deadband"])("held up by a fault: %s", (protocol) => {
     expect(messageIn(protocol, { ...delayed, by: "20 s" })).toBe(
-      "Its message sent at 00:05 arrived 20 s later, since a fault held it up for 20 s.",
+      "Its message sent at 00:05 arrived 20 s later, since a fault delayed it for 20 s.",
     );
-    expect(messageIn(protocol, { ...delayed, by: "3 min" })).toContain("a fault held it up");
+    expect(messageIn(protocol, { ...delayed, by: "3 min" })).toContain("a fault delayed it");
   });
 
   it("changed by a fault on its way", () => {
     expect(messageIn("deadband", { kind: "corrupted", who: ["node-2"] })).toBe(
-      "Its message sent at 00:05 ended at node-2, since a fault had changed its bytes.",
+      "Its message sent at 00:05 ended at node-2, since a fault had corrupted it.",
     );
   });
 
   it("where a flood came to an end", () => {
     expect(messageIn("flood", { kind: "partition", who: ["node-1"] })).toBe(
-      "Its message sent at 00:05 reached nobody; node-2 did not hear node-1: a fault cut the link.",
+      "Its message sent at 00:05 reached no node; node-2 did not hear node-1: a fault cut the link.",
     );
   });
 });
@@ -104,7 +104,7 @@ it("names the setting of a queue that was full, where there is one", () => {
   const faults = struck({ kind: "down", who: ["gateway"], at: "1 min", for: "18 min" });
   const remediesOf = (set: string) => explained([...faults, set], "mqtt", { node: "node-1", atUs: 360e6 }).remedies;
   expect(remediesOf("protocols.mqtt.queueMessages=1")).toEqual([
-    "protocols.mqtt.queueMessages says how many messages may wait at a node: 1 now.",
+    "protocols.mqtt.queueMessages limits how many messages may wait at a node: 1 now.",
   ]);
   expect(remediesOf("protocols.mqtt.queueMessages=1000")).toEqual([]);
 });
@@ -114,15 +114,13 @@ it("says that an alarm was believed in already", () => {
   expect(story.slice(2)).toEqual([
     "It told 100 °C where 70 °C was true.",
     "Its message sent at 00:05 arrived 7 ms later.",
-    "gateway believed in an alarm already, by 80 °C learnt at 00:04, and noticed no new one.",
+    "gateway was already in alarm, from 80 °C received at 00:04, and detected no new one.",
   ]);
 });
 
 it("tells of meaning as of readings", () => {
   const sentences = storyOf(["protocols.resonance.threshold=0.3"], "resonance");
-  expect(sentences[1]).toBe(
-    "node-1 sent no reading of it: by its rule, the change was not worth a message (0.1979 ≤ 0.3).",
-  );
+  expect(sentences[1]).toBe("node-1 sent no reading of it: the change was below its threshold (0.1979 ≤ 0.3).");
 });
 
 it("finds the worst things of a run, and how often each kind happened", () => {
@@ -144,7 +142,7 @@ it("says by which reading an alarm was noticed, where it was none of its own", (
   ];
   const story = storyOf([`faults=${JSON.stringify(faults)}`]);
   expect(story[0]).toBe("Alarm of node-1 at 2026-01-01 00:05 UTC, for 2 min: heard after 2 min.");
-  expect(story.at(-1)).toBe("gateway noticed it by a later reading, 70 °C, which came at 00:07.");
+  expect(story.at(-1)).toBe("gateway detected it from a later reading, 70 °C, which came at 00:07.");
 });
 
 describe("where there is no alarm, tells", () => {
@@ -155,30 +153,28 @@ describe("where there is no alarm, tells", () => {
     expect(minute([])).toEqual([
       "In the minute from 2026-01-01 00:05 UTC on:",
       "2 frames went on the air.",
-      "2 followed from readings of node-1 (2); others passed 1 of them on.",
+      "2 followed from readings of node-1 (2); others forwarded 1 of them.",
     ]);
   });
 
   it("why a node sent", () => {
     const warmer = struck({ kind: "sensor-drift", who: ["node-2"], at: "5 min", offset: "8 °C" });
     expect(minute(warmer, "node-2")[1]).toBe(
-      "It sent its reading taken at 2026-01-01 00:05 UTC, 58 °C, since it was news (8 > 5).",
+      "It sent its reading taken at 2026-01-01 00:05 UTC, 58 °C, since it exceeded the threshold (8 > 5).",
     );
     expect(minute([], "node-2", "mqtt").slice(1, 2)).toEqual([
       "It sent 6 readings without comparing them with earlier ones.",
     ]);
     expect(minute(["reporting={ apart: 0 s, silence: 5 min }"], "node-2")[1]).toBe(
-      "It sent 1 reading by a timer: as a sign of life, or collected before.",
+      "It sent 1 reading by a timer: as a heartbeat, or in a batch.",
     );
   });
 
   it("what fed a storm", () => {
     const storm = minute(struck({ kind: "babbling", who: ["node-4"] }));
-    expect(storm[1]).toBe(
-      "node-4 sent frames without end that nobody understands from 2026-01-01 00:04 UTC on: a fault.",
-    );
+    expect(storm[1]).toBe("node-4 transmitted invalid frames continuously from 2026-01-01 00:04 UTC on: a fault.");
     expect(storm.at(-1)).toMatch(
-      /^([\d,]+) followed from no reading, but from: a fault that lets nodes send without end \(\1\)\.$/,
+      /^([\d,]+) followed from no reading, but from: a fault that makes nodes transmit continuously \(\1\)\.$/,
     );
     expect(minute(struck({ kind: "duplicated", who: ["node-2", "node-3"], for: "2 min" }))[1]).toBe(
       "Frames to node-2 and node-3 came twice at 2026-01-01 00:04 UTC, for 2 min: a fault.",

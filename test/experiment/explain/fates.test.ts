@@ -47,7 +47,7 @@ describe("the fate of a message", () => {
     const told = "was lost on the way from node-3 to gateway: a collision";
     expect(fate([queued, sent, other(600), [1010, GATEWAY, "collision", 2, ORIGIN]])).toBe(`${told} with node-9`);
     // Who began after its end has nothing to do with it.
-    expect(fate([queued, sent, collision, other(1020)])).toBe(`${told}, with whom is not known`);
+    expect(fate([queued, sent, collision, other(1020)])).toBe(`${told} with an unknown sender`);
   });
 
   it("is a filter on the way", () => {
@@ -57,8 +57,8 @@ describe("the fate of a message", () => {
       [1010, RELAY, "received", 2, ORIGIN],
     ] as const;
     const refused = [1010, RELAY, "not-accepted", 3, ALL, 110_000, 350_000] as const;
-    const told = "reached node-7, of whom none passed it on; ";
-    expect(fate([...flood, refused])).toBe(`${told}node-7 did not pass it on, since its filter found 0.11 < 0.35`);
+    const told = "reached node-7, of which none forwarded it; ";
+    expect(fate([...flood, refused])).toBe(`${told}node-7 did not forward it, since its filter found 0.11 < 0.35`);
     // What is noted about something else explains nothing.
     expect(fate([...flood, [1010, RELAY, "not-accepted", -1]])).toBe(`${told}why it went no further is not known`);
   });
@@ -68,7 +68,7 @@ describe("the fate of a message", () => {
       [0, ORIGIN, "frame queued", 0, ALL, 30],
       [10, ORIGIN, "frame on air", 1, ALL, 40, 1000],
     ] as const;
-    expect(fate(flood, [])).toBe("reached nobody: no node is in range of node-3");
+    expect(fate(flood, [])).toBe("reached no node: none is in range of node-3");
     expect(fate([])).toBe("had not left node-3 10 s later; why is not known");
     const clockOf = (node: number) =>
       [{ kind: "clock", atUs: 0, untilUs: 2 * AT, nodes: [node], aheadUs: -AT, driftPpm: 0 }] as const;
@@ -81,14 +81,14 @@ describe("the fate of a message", () => {
     const received = [1010, GATEWAY, "received", 2, ORIGIN] as const;
     const acknowledged = [1200, GATEWAY, "frame on air", 3, ORIGIN, 11, 300] as const;
     expect(fate([queued, sent, received, acknowledged, [1500, ORIGIN, "collision", 4, GATEWAY]])).toBe(
-      "reached gateway; what became of it there is not known",
+      "reached gateway; what happened to it there is not known",
     );
   });
 
   it("is that a listener was restarted, and knows its sender no more", () => {
     const received = [1010, GATEWAY, "received", 2, ORIGIN] as const;
     expect(fate([queued, sent, received], [GATEWAY], undefined, true)).toBe(
-      "reached gateway, which had been restarted and did not know node-3 any more",
+      "reached gateway, which had been restarted and had lost its state for node-3",
     );
   });
 

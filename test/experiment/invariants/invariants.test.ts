@@ -132,7 +132,7 @@ describe("recovery", () => {
         },
       };
     });
-    expect(violationsOf(long, shy).join()).toMatch(/^recovery: node-\d said \d+ things since the last fault/);
+    expect(violationsOf(long, shy).join()).toMatch(/^recovery: node-\d published \d+ messages since the last fault/);
   });
 
   it("is not missed where all are heard again", () => {

@@ -84,7 +84,7 @@ describe("the warning of congestion", () => {
     expect(loadWarning("mqtt", spec, { mean: 0.1, max: 0.5, busiest: 2 })).toBeUndefined();
     expect(loadWarning("mqtt", spec, undefined)).toBeUndefined();
     expect(loadWarning("mqtt", spec, { mean: 0.1, max: 0.834, busiest: 2 })).toBe(
-      "mqtt asks for 83 % of the channel around node-2: above 50 % this compares congestion, not protocols.",
+      "mqtt needs 83 % of the channel around node-2: above 50 % this compares congestion, not protocols.",
     );
   });
 
@@ -101,9 +101,9 @@ protocols: { send-all: }
   it("is in the result of a crowded scenario, and not in that of a quiet one", () => {
     const crowded = runText(scenario("20 ms"));
     expect(crowded.protocols["send-all"].metrics.channelLoad!.max).toBeGreaterThan(0.5);
-    expect(crowded.warnings.filter((one) => one.startsWith("send-all asks for"))).toHaveLength(1);
+    expect(crowded.warnings.filter((one) => one.startsWith("send-all needs"))).toHaveLength(1);
     const quiet = runText(scenario("10 s"));
     expect(quiet.protocols["send-all"].metrics.channelLoad!.max).toBeLessThan(0.5);
-    expect(quiet.warnings.filter((one) => one.startsWith("send-all asks for"))).toHaveLength(0);
+    expect(quiet.warnings.filter((one) => one.startsWith("send-all needs"))).toHaveLength(0);
   });
 });

@@ -42,12 +42,12 @@ protocols: { send-all: }
 `,
       set,
     );
-    return { warning: warnings.find((text) => text.includes("the sun gives")), ...protocols["send-all"]!.metrics };
+    return { warning: warnings.find((text) => text.includes("solar panels")), ...protocols["send-all"]!.metrics };
   };
 
   it("is warned of with both figures, and battery life is projected at that rate", () => {
     const { warning, lifeDays, lowestCharge } = inMonth("12", ["battery.solar.clearness=25 %"]);
-    const [, givenKj, takenKj, days] = /give ([\d.]+) kJ, and its node takes ([\d.]+) kJ.* after (\d+) days/u.exec(
+    const [, givenKj, takenKj, days] = /supply ([\d.]+) kJ, and its node consumes ([\d.]+) kJ.* after (\d+) days/u.exec(
       warning!,
     )!;
     expect(Number(givenKj)).toBeLessThan(Number(takenKj));
@@ -64,6 +64,6 @@ protocols: { send-all: }
     expect(DEFAULT_CLEARNESS_NOTE).toMatch(/no winter's: .* 25 % .* 75 %/u);
     expect(solarSettings.clearness.doc).toContain(DEFAULT_CLEARNESS_NOTE);
     expect(inMonth("12").warning).toContain(DEFAULT_CLEARNESS_NOTE);
-    expect(inMonth("12", ["battery.solar.panel=0.5 W"]).warning).toMatch(/gives less than .* no winter's/u);
+    expect(inMonth("12", ["battery.solar.panel=0.5 W"]).warning).toMatch(/supply less than .* no winter's/u);
   });
 });

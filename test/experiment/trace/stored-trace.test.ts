@@ -119,7 +119,7 @@ describe("a stored trace", () => {
     expect(chain).toContain(message.published);
     expect(message.delivered).toContain(delivery);
     expect(trace.kind[chain[0]]).toBe("sample");
-    expect(sentenceOf(trace, delivery)).toMatch(/^\d+\.\d{6} s {2}gateway: learns of node-\d+:\d+ after \d hops?$/);
+    expect(sentenceOf(trace, delivery)).toMatch(/^\d+\.\d{6} s {2}gateway: receives node-\d+:\d+ after \d hops?$/);
     expect(lastRowOf(trace, trace.node[delivery], trace.timeUs[delivery] - 1)).toBeLessThan(delivery);
     expect(rowsOfMessage(trace, "nobody", 1)).toEqual({ published: undefined, delivered: [] });
   });

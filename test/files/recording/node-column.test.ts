@@ -6,7 +6,7 @@ const FILE = "data/readings.csv";
 const warningsOf = (rows: readonly string[], settings = {}) =>
   csvSensor({ [FILE]: rows.join("\n") }, settings).warnings;
 const named = (column: string, texts: number) =>
-  `readings.csv: the column "${column}" seems to tell ${texts} nodes apart, and all rows are taken for one node's; if so, write sensor.node: ${column}.`;
+  `readings.csv: the column "${column}" seems to identify ${texts} nodes, and all rows are taken for one node's; if so, write sensor.node: ${column}.`;
 
 /** Rows of two nodes that take turns, their times in one rising order. */
 const turns = (column: string) => [
@@ -45,7 +45,7 @@ describe("a column that tells nodes apart, and that nobody named", () => {
     expect(csvSensor({ [FILE]: minutely([1, 2, 3, 4]) }).warnings).toEqual([]);
     // Times repeat, and the other column has nothing to do with it.
     const unrelated = Array.from({ length: 40 }, (_, k) => `${60 * Math.floor(k / 2)},${k},${k % 4 < 2 ? "a" : "b"}`);
-    expect(warningsOf(["timestamp,value,state", ...unrelated]).join()).not.toContain("seems to tell");
+    expect(warningsOf(["timestamp,value,state", ...unrelated]).join()).not.toContain("seems to identify");
   });
 
   it("changes nothing that is sampled", () => {

@@ -53,7 +53,7 @@ describe("a mesh to be asked about", () => {
     expect(advised.basis).toBe("town");
     expect(advised.plan.gateways).toEqual(["b"]);
     const [{ answer }, ...others] = graphAnswers(advised);
-    expect(answer).toMatch(/^Not known: nobody measured who hears whom\./u);
+    expect(answer).toMatch(/^Not known: no links were measured\./u);
     expect([others, advised.scenario.includes("few-relays")]).toEqual([[], false]);
     expect(() => advisedOf(["name,x,y", place("a", 0), place("b", 9e6)].join("\n"))).toThrow(/too far/u);
   });

@@ -58,7 +58,7 @@ describe("answers from simulated worlds", () => {
       arm("often", preset, [share, share], { missed: 0 }),
     ]);
     expect(answerTo("Does it help", arms)).toBe(
-      "No: 60 % of all readings arrive then, 80 % if all pass on what they hear, in each of 2 seeds. With MediumSlow it does: 90 % arrive if only these relay.",
+      "No: 60 % of all readings arrive then, 80 % if all nodes forward what they hear, in each of 2 seeds. With MediumSlow it does: 90 % arrive if only these relay.",
     );
     expect(answerTo("Does reporting more often", arms)).toContain("0 of 20 alarms are missed, and 8 with one every 15");
   });
@@ -73,7 +73,7 @@ describe("answers from simulated worlds", () => {
       expect(hourly([0.8, 0.9], 2)).toMatch(
         /^Yes: of hourly readings 85 % arrive, of those sent every 15 min 55 %, in each of 2 seeds\. .* 10 % instead of 40 %/u,
       );
-      expect(hourly([0.4, 0.9], 2)).toMatch(/^Hardly: .*; other chances turn that\./u);
+      expect(hourly([0.4, 0.9], 2)).toMatch(/^Hardly: .*; other seeds reverse that\./u);
     });
 
     it("advise against hourly readings that miss more than chance explains", () => {
@@ -91,7 +91,7 @@ describe("answers from simulated worlds", () => {
         ]);
       expect(more(0.2, 1)).toMatch(/^Yes: with a reading every 5 min, 2 of 20 alarms are missed, and 14 with/u);
       expect(more(0.3, 1)).toMatch(/^Only in a mesh with less traffic: /u);
-      expect(more(0.2, 6)).toMatch(/^Perhaps: .*, which may be chance\./u);
+      expect(more(0.2, 6)).toMatch(/^Perhaps: .*, which may be random variation\./u);
       expect(more(0.2, 7)).toMatch(/^Hardly: /u);
     });
   });

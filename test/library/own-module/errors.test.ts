@@ -106,7 +106,7 @@ describe("code that does not repeat", () => {
 
   it("gets a warning where it reads a clock and two runs agree", async () => {
     const { code, stdout } = await runOf(sometimes("Date.now() < 0"), "--json");
-    expect(JSON.parse(stdout).warnings.join()).toContain("calls Date.now(): if that decides anything");
+    expect(JSON.parse(stdout).warnings.join()).toContain("calls Date.now(): if this affects the simulation");
     expect(code).toBe(0);
   });
 
@@ -123,7 +123,7 @@ describe("code that does not repeat", () => {
 
 it("warns of readings that arrive without having been published", async () => {
   const { stdout } = await runOf(gossipWith("host.published(", "void ("), "--json");
-  expect(JSON.parse(stdout).warnings.join()).toMatch(/^mine: .* --check says more/);
+  expect(JSON.parse(stdout).warnings.join()).toMatch(/^mine: .* --check gives details/);
 });
 
 it("warns where nothing is delivered", async () => {

@@ -52,9 +52,9 @@ describe("resonance new", () => {
 
   it.each([
     ["./s.yaml/x", "could not be used"],
-    ["./My Gossip", "will not do as a name"],
-    ["./mqtt", "will not do as a name"],
-    ["./there", "is there already"],
+    ["./My Gossip", "is not a valid name"],
+    ["./mqtt", "is not a valid name"],
+    ["./there", "already exists"],
   ])("refuses %s, and writes nothing", async (name, words) => {
     const folder = project({ "there/mine.txt": "" });
     const before = readdirSync(folder, { recursive: true });

@@ -123,7 +123,7 @@ it("a sweep takes settings of parts, and parts as its values; its page runs no c
   expect(stderr).not.toContain("expected");
   const { arms } = JSON.parse(stdout).study;
   expect(new Set(arms.map(({ worlds }) => worlds[0].energyJ)).size).toBe(4);
-  expect(readFileSync(join(cwd, "out/report.html"), "utf8")).toContain("pages run none");
+  expect(readFileSync(join(cwd, "out/report.html"), "utf8")).toContain("pages do not run");
 });
 
 it.each([

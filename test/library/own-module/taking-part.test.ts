@@ -97,7 +97,7 @@ describe("a sweep with a protocol of one's own", () => {
     expect(resonance(["report", "out"], { cwd }).code).toBe(0);
     expect(existsSync(join(cwd, "ran"))).toBe(false);
     const page = readFileSync(join(cwd, "out/report.html"), "utf8");
-    expect([page.includes("pages run none"), page.includes("newestMs")]).toEqual([true, false]);
+    expect([page.includes("pages do not run"), page.includes("newestMs")]).toEqual([true, false]);
   });
 
   it.each([

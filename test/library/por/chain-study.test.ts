@@ -31,7 +31,7 @@ describe("a study of chains", () => {
     [{ noiseLevel: -1 }, "Noise of -1 is no standard deviation."],
     [{ lockStrength: 1.5 }, "With a lock strength of 1.5 values grow without end."],
     [{ iterations: 2.5 }, "2.5 iterations have no middle."],
-    [{ chains: 3 }, "3 chains are too few to tell."],
+    [{ chains: 3 }, "3 chains are too few for an estimate."],
     [{ chains: 1e9 }, "take too long"],
   ])("refuses %o", (asked, sentence) => {
     expect(() => studyChains(asked)).toThrow(sentence);

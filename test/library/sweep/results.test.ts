@@ -178,7 +178,9 @@ describe("the list of a sweep's results", () => {
     const store = await madeStore(place(), madeCells(2), madeSeeds(3));
     store.note("study", JSON.stringify({ seeds: madeSeeds(2) }));
     expect(new Set(rowsOf(store).map(({ seed }) => seed))).toEqual(new Set(madeSeeds(2)));
-    expect(listResults(store).leftOut).toEqual([expect.stringContaining("3 results that the verdict does not hold")]);
+    expect(listResults(store).leftOut).toEqual([
+      expect.stringContaining("3 results that the reported result does not include"),
+    ]);
     store.close();
   });
 });

@@ -155,9 +155,9 @@ describe("a sweep", () => {
       "hall.yaml:8:23 nodes.count: found 0, expected a whole number from 1 to 1000000.",
     ],
     ["sweep: { nodes.cuont: [1, 2] }", "hall.yaml:8:23 nodes.cuont: found an unknown key, expected count, "],
-    ["sweep: { a b: [1, 2] }", 'hall.yaml:8:10 sweep.a b: found the path "a b", expected names joined by points'],
-    ["sweep: { seed: [1, 2] }", "expected settings of the world or of a protocol. Name seeds by repeat: {"],
-    ["sweep: { title: [a, b] }", "sweep.title: found title, expected settings of the world or of a protocol."],
+    ["sweep: { a b: [1, 2] }", 'hall.yaml:8:10 sweep.a b: found the path "a b", expected names joined by dots'],
+    ["sweep: { seed: [1, 2] }", "expected settings of the network or of a protocol. Name seeds by repeat: {"],
+    ["sweep: { title: [a, b] }", "sweep.title: found title, expected settings of the network or of a protocol."],
     ["sweep: { together: [5] }", "sweep.together: found 5, expected settings that move together"],
     ["sweep: { nodes.count: [1, 2], together: { nodes.count: [3, 4] } }", "found nodes.count a second time"],
     ["sweep: { nodes.count: [1, 2], except: [nodes.cuont > 1] }", "Did you mean nodes.count?"],
@@ -183,7 +183,7 @@ describe("a sweep", () => {
 
   it.each<[string, string]>([
     ["nodes.count=10,0", "--set nodes.count=10,0 nodes.count: found 0, expected a whole number from 1 to 1000000."],
-    ["seed=1,2", "--set seed=1,2 seed: found seeds, expected settings of the world"],
+    ["seed=1,2", "--set seed=1,2 seed: found seeds, expected settings of the network"],
     ["nodes.count", '--set nodes.count: found "nodes.count", expected path=value'],
     ["battery.capacity=1 mAh", "expected a setting outside of battery, which is varied as a whole."],
   ])("says what is wrong with --set %s", (set, problem) => {

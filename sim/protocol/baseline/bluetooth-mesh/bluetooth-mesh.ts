@@ -41,11 +41,11 @@ const parameters = describe({
   report: {
     type: "variant",
     doc: "Which readings a node sends.",
-    catalogue: reportCatalogue({ default: "1 min", source: "own choice: the standard leaves it to who installs it" }),
+    catalogue: reportCatalogue({ default: "1 min", source: "own choice: the standard leaves it to the installer" }),
     default: "clock",
   },
   relays: chosenNodes(
-    "Nodes that pass messages on, and listen all the time for that.",
+    "Nodes that forward messages, and therefore always listen.",
     "100 %",
     "own choice: any node that need not sleep can relay; which do is set when a network is installed",
   ),
@@ -59,7 +59,7 @@ const parameters = describe({
   },
   transmit: transmit("How a node sends its own messages.", `${ZEPHYR}, BT_MESH_NETWORK_TRANSMIT_COUNT and _INTERVAL`),
   relayTransmit: transmit(
-    "How it passes on those of others.",
+    "How it forwards those of others.",
     `${ZEPHYR}, BT_MESH_RELAY_RETRANSMIT_COUNT and _INTERVAL`,
   ),
   seenCache: {
@@ -67,18 +67,18 @@ const parameters = describe({
     minimum: 2,
     maximum: 65_535,
     default: 10,
-    doc: "Messages that a node remembers in order to drop copies; the least recently heard is forgotten, and passed on again.",
+    doc: "Messages that a node caches to drop duplicates; the least recently heard is evicted, and forwarded again.",
     source: `${ZEPHYR}, BT_MESH_MSG_CACHE_SIZE`,
   },
   poll: {
     type: "one-of",
-    doc: "How often nodes that sleep ask a friend for messages: the neighbour that they hear best, of those who always listen. Left out: every 30 s where they are part of the audience, and never where they only send.",
+    doc: "How often low-power nodes poll their friend, the always-on neighbour with the strongest link. Left out: every 30 s where they are subscribers, and never where they only send.",
     options: [
       { type: "choice", doc: "Never.", options: ["off"] },
       {
         type: "quantity",
         dimension: "time",
-        doc: "The time between two questions.",
+        doc: "The poll interval.",
         minimum: 1_000_000,
         maximum: LONGEST_POLL_US,
       },
@@ -90,7 +90,7 @@ const parameters = describe({
     minimum: 1,
     maximum: 256,
     default: 6,
-    doc: "Messages that a node can have waiting. What comes on top is dropped.",
+    doc: "Messages that a node can have waiting. Further ones are dropped.",
     source: `${ZEPHYR}, BT_MESH_ADV_BUF_COUNT`,
   },
   processing: {
@@ -147,7 +147,7 @@ function friendNotes(settings: Pick<Settings, "poll">, context: ProtocolContext)
   const pollUs = pollUsOf(settings, context);
   if (pollUs === undefined) return [];
   return [
-    `Nodes that sleep ask a friend every ${pollUs / 1e6} s for messages (poll). Who is whose friend is known from the start.`,
+    `Low-power nodes poll a friend every ${pollUs / 1e6} s for messages (poll). Friendships exist from the start.`,
   ];
 }
 
@@ -155,15 +155,15 @@ const { duplicate, forwarded, malformed } = FORWARDING_FACTS;
 
 export const bluetoothMesh = defineProtocol({
   summary:
-    "Bluetooth mesh: messages are short advertisements, and relays pass on each that they have not heard before.",
+    "Bluetooth mesh: messages are short advertisements, and relays forward each that they have not heard before.",
   source: "zephyrproject-rtos/zephyr, subsys/bluetooth/mesh",
   parameters,
   build,
   notes: ({ report, ttl, transmit: { times }, ...settings }, context) => [
-    `A reading is a message of ${PACKET_BYTES} bytes, sent ${times} times and passed on over up to ${ttl} hops. Nobody acknowledges it.`,
+    `A reading is a message of ${PACKET_BYTES} bytes, sent ${times} times and forwarded over up to ${ttl} hops. It is not acknowledged.`,
     ...friendNotes(settings, context),
     ...reportNotes(report, context),
-    ...(report.kind === "clock" ? ["Readings go by the clock: alarms between two of them are not seen."] : []),
+    ...(report.kind === "clock" ? ["Readings are sent periodically: alarms between two of them are not seen."] : []),
   ],
   signsOfLife: ({ report }, context) => reportSigns(report, context),
   facts: {

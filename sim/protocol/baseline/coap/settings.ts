@@ -18,7 +18,7 @@ export const COAP_PARAMETERS = describe({
     dimension: "time",
     minimum: 1_000_000,
     maximum: 86_400_000_000,
-    doc: "For how long a reading counts as current, in whole seconds; at least twice the time of a batch. After this silence a node repeats its last one; where that does not come either, the gateway asks for it. Left out: reporting.silence, and a day at most (RFC 7641 §4.5).",
+    doc: "For how long a reading counts as current, in whole seconds; at least twice the time of a batch. After this long without a report a node repeats its last one; where that does not come either, the gateway asks for it. Left out: reporting.silence, and a day at most (RFC 7641 §4.5).",
     optional: true,
   },
   path: {

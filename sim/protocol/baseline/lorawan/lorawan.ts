@@ -43,7 +43,7 @@ function build(values: LorawanValues, context: ProtocolContext): Protocol {
 function checkAudience({ audience, gateways }: ProtocolContext): void {
   if (audience !== "sink")
     throw new ProtocolSettingError(
-      "devices of LoRaWAN talk to gateways only, so readings reach no other node",
+      "LoRaWAN devices talk to gateways only, so readings reach no other node",
       [],
       "write audience: sink, or take a mesh such as meshtastic",
     );
@@ -110,14 +110,14 @@ const JOINS = {
 function notes(values: LorawanValues, context: ProtocolContext): string[] {
   const payload = payloadBytes(values, context);
   const said = [
-    `A report is a frame of ${OVERHEAD_BYTES + payload} bytes, ${payload} of them payload, to all gateways in reach. The network server passes it on to an MQTT broker, where the audience has subscribed.`,
+    `A report is a frame of ${OVERHEAD_BYTES + payload} bytes, ${payload} of them payload, to all gateways in reach. The network server forwards it to an MQTT broker, which delivers it to the subscribers.`,
   ];
   const bytes = Math.min(BATCH_BYTES_MAX, payloadLimit(values, context) ?? BATCH_BYTES_MAX);
   said.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context, { bytes }));
   if (values.confirmed) said.push("The network server acknowledges each message with a frame of 12 bytes.");
   said.push(JOINS[`${values.joins ?? "again"}`]);
   if (values.joins !== false) said.push(`They ask to join as ${deviceStacks[values.deviceStack].summary}.`);
-  said.push("Encryption is a part of LoRaWAN, whatever security says.");
+  said.push("Encryption is a part of LoRaWAN, regardless of the security setting.");
   return said;
 }
 

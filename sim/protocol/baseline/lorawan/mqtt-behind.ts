@@ -40,13 +40,13 @@ function lorawanSettings(
 ): LorawanValues {
   if (only !== undefined)
     throw new ProtocolSettingError(
-      "devices of LoRaWAN repeat their last message as a sign of life, which would be an old alarm",
+      "LoRaWAN devices repeat their last message as a heartbeat, which would be an old alarm",
       ["only"],
       "leave it out",
     );
   if (will !== "off")
     throw new ProtocolSettingError(
-      "devices of LoRaWAN have no connection whose loss a broker could tell",
+      "LoRaWAN devices have no connection whose loss a broker could report",
       ["will"],
       "write will: off",
     );

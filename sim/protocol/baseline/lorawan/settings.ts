@@ -54,7 +54,7 @@ export const LORAWAN_PARAMETERS = describe({
   decimals,
   batch: {
     ...batch,
-    doc: "Whether readings wait to travel together. A batch goes when its oldest reading is this old, when a frame is full, or at once with a reading that enters or leaves an alarm (audience.alarm): fewer messages, and later news of all else.",
+    doc: "Whether readings are batched. A batch is sent when its oldest reading is this old, when a frame is full, or at once with a reading that enters or leaves an alarm (audience.alarm): fewer messages, but higher latency for other readings.",
   },
   queueMessages: {
     type: "integer",
@@ -62,7 +62,7 @@ export const LORAWAN_PARAMETERS = describe({
     maximum: 65_535,
     default: 1,
     doc: "Messages that may wait while another is sent; further ones are dropped and counted.",
-    source: "own choice: after a silence that the law asks for, the newest readings matter",
+    source: "own choice: after a duty-cycle pause, the newest readings matter",
   },
 });
 

@@ -40,14 +40,14 @@ const parameters = describe({
   },
   to: {
     type: "choice",
-    doc: "To the gateway, by the path that it tells, with an acknowledgement; or to a channel, by flooding. Left out: to the gateway where it alone listens.",
+    doc: "To the gateway, by the path that it returns, with an acknowledgement; or to a channel, by flooding. Left out: to the gateway where it alone listens.",
     options: ["gateway", "channel"],
     optional: true,
   },
   repeaters: chosenNodes(
-    "Nodes that pass messages on. All others do not.",
+    "Nodes that forward messages. All others do not.",
     "20 %",
-    "own choice: the firmware leaves it to who installs it, and advises few, in high places",
+    "own choice: the firmware leaves it to the installer, and advises few, at high sites",
   ),
   powerSaving: {
     type: "boolean",
@@ -67,23 +67,23 @@ const parameters = describe({
     type: "integer",
     minimum: 1,
     default: 160,
-    doc: "Packets that a node remembers in order to drop copies; the least recently heard is forgotten.",
+    doc: "Packets that a node caches to drop duplicates; the least recently heard is evicted.",
     source: `${FIRMWARE}, src/helpers/SimpleMeshTables.h, MAX_PACKET_HASHES`,
   },
   advert: interval(
-    "How often a node tells everyone its name, place and key.",
+    "How often a node floods its name, position and key.",
     "47 h",
     `${FIRMWARE}, examples/simple_repeater/MyMesh.cpp, flood_advert_interval`,
   ),
   localAdvert: interval(
-    "How often a node tells its neighbours the same.",
+    "How often a node sends the same to its neighbours.",
     "off",
     `${FIRMWARE}, src/helpers/CommonCLI.cpp: off once a node has been configured, or 60 to 240 min`,
   ),
   text: interval(
-    "How often somebody writes to the channel at a node, on average.",
+    "How often a user writes to the channel at a node, on average.",
     "off",
-    "own choice: what people write is no part of a comparison, unless it is asked for",
+    "own choice: user messages are not part of a comparison unless requested",
   ),
   textBytes: {
     type: "integer",
@@ -95,7 +95,7 @@ const parameters = describe({
   },
   messages: {
     type: "group",
-    doc: "What people write to one node, which acknowledges it and tells by which path the next ones go.",
+    doc: "Direct messages to one node, which acknowledges them and returns the path for later ones.",
     members: MESSAGE_PARAMETERS,
   },
 });
@@ -181,7 +181,9 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
     LISTENING_NOTE,
     "Where the region limits how long a node may send, as Europe does to 10 % of an hour, that holds here. The firmware ships with 50 %: set dutycycle 10 on your nodes.",
     "Its nodes send unless they receive a frame: they look for no others on the channel, unless radio.access is cad.",
-    ...(settings.report.kind === "clock" ? ["Readings go by the clock: alarms between two of them are not seen."] : []),
+    ...(settings.report.kind === "clock"
+      ? ["Readings are sent periodically: alarms between two of them are not seen."]
+      : []),
   ];
 }
 
@@ -202,7 +204,7 @@ function repeaterWarnings(settings: Settings, context: ProtocolContext): string[
   if (share === 0 || share === 1) return [];
   const among = relays === undefined ? "the nodes" : "the nodes that relay";
   return [
-    `${Number((share * 100).toPrecision(3))} % of ${among}, drawn by chance, are repeaters, and how much arrives depends on which: name those of your mesh, or the nodes that hear most others (repeaters: [roof, tower]).`,
+    `${Number((share * 100).toPrecision(3))} % of ${among}, chosen at random, are repeaters, and how much arrives depends on which: name those of your mesh, or the nodes that hear most others (repeaters: [roof, tower]).`,
   ];
 }
 
@@ -213,7 +215,7 @@ function warnings(settings: Settings, context: ProtocolContext): string[] {
 }
 
 export const meshcore = defineProtocol({
-  summary: "The mesh of MeshCore: only repeaters pass messages on, along paths that a first flood has found.",
+  summary: "The mesh of MeshCore: only repeaters forward messages, along paths that a first flood has found.",
   source: `${FIRMWARE} and its documentation`,
   parameters,
   build,

@@ -51,13 +51,13 @@ export const BACKGROUND_PARAMETERS = describe({
   ),
   text: {
     type: "one-of",
-    doc: "How often somebody writes a text at a node. Texts are repeated up to twice until a neighbour passes them on.",
+    doc: "How often a user writes a text at a node. Texts are repeated up to twice until a neighbour forwards them.",
     options: [
       { type: "choice", doc: "Never.", options: ["off"] },
       { type: "quantity", dimension: "time", doc: "The mean time between two, which is random.", exclusiveMinimum: 0 },
     ],
     default: "off",
-    source: "own choice: what people write is no part of a comparison, unless it is asked for",
+    source: "own choice: user messages are not part of a comparison unless requested",
   },
   nodeInfoBytes: size(
     "name and key",
@@ -67,7 +67,7 @@ export const BACKGROUND_PARAMETERS = describe({
   positionBytes: size(
     "a position",
     34,
-    `${PROTOBUFS}, mesh.proto, Position: place, altitude, time, speed, heading, precision, satellites`,
+    `${PROTOBUFS}, mesh.proto, Position: position, altitude, time, speed, heading, precision, satellites`,
   ),
   deviceMetricsBytes: size("a battery's state", 28, `${PROTOBUFS}, telemetry.proto, DeviceMetrics: all five values`),
   textBytes: size("a text", 30, "own choice: a short sentence"),

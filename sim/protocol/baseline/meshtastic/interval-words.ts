@@ -59,6 +59,6 @@ export function greatMeshWarnings(settings: Settings, context: ProtocolContext):
   if (report.kind !== "clock" || !scaleIntervals || factor === 1) return [];
   const everyUs = paceOf(settings, ROLES.client).reading as number;
   return [
-    `in a great mesh nodes speak less often than they are set to, as the firmware does: one that hears of all ${known} sends a reading every ${timeWords(everyUs * factor)}, not every ${timeWords(everyUs)} (scaleIntervals). Sensors and routers do not (roles).`,
+    `in a large mesh nodes send less often than configured, as the firmware does: one that hears of all ${known} sends a reading every ${timeWords(everyUs * factor)}, not every ${timeWords(everyUs)} (scaleIntervals). Sensors and routers do not (roles).`,
   ];
 }

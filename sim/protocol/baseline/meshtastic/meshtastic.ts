@@ -39,7 +39,7 @@ const parameters = describe({
   repeatReadings: {
     type: "boolean",
     default: false,
-    doc: "Whether a reading is sent again, up to twice, until a neighbour is heard to pass it on. Texts always are.",
+    doc: "Whether a reading is sent again, up to twice, until a neighbour is heard to forward it. Texts always are.",
     source: `${FIRMWARE}, src/modules/Telemetry/EnvironmentTelemetry.cpp: telemetry asks for no acknowledgement`,
   },
   hopLimit: {
@@ -47,7 +47,7 @@ const parameters = describe({
     minimum: 0,
     maximum: HOPS_MAX,
     default: 3,
-    doc: "How often a packet may be passed on.",
+    doc: "How often a packet may be forwarded.",
     source: `${FIRMWARE}, src/mesh/MeshTypes.h, HOP_RELIABLE`,
   },
   roles: { type: "group", doc: "What nodes are for. All others are clients.", members: ROLE_PARAMETERS },
@@ -55,8 +55,8 @@ const parameters = describe({
     type: "list",
     of: { type: "text", names: "node", doc: "A node's name." },
     default: [],
-    doc: "The favourites of all bases and routers (roles). What one of these has passed on to another, if it is a favourite, uses up no hop there.",
-    source: "own choice: nobody has favourites until they are chosen",
+    doc: "The favourites of all bases and routers (roles). What one of these has forwarded to another, if it is a favourite, uses up no hop there.",
+    source: "own choice: no node has favourites until they are chosen",
   },
   powerSaving: {
     type: "boolean",
@@ -73,7 +73,7 @@ const parameters = describe({
   scaleIntervals: {
     type: "boolean",
     default: true,
-    doc: "Whether nodes speak less often by the clock, the more than 40 others they have heard within two hours.",
+    doc: "Whether nodes lengthen their periodic intervals when they have heard more than 40 others within two hours.",
     source: `${FIRMWARE}, src/mesh/Default.h, congestionScalingCoefficient`,
   },
   nodeDatabase: {
@@ -88,7 +88,7 @@ const parameters = describe({
     type: "integer",
     minimum: 1,
     default: 160,
-    doc: "Packets that a node remembers in order to drop copies; the least recently heard is forgotten.",
+    doc: "Packets that a node caches to drop duplicates; the least recently heard is evicted.",
     source: `${FIRMWARE}, src/mesh/PacketHistory.cpp: twice the nodes, at least 100`,
   },
   background: {
@@ -98,7 +98,7 @@ const parameters = describe({
   },
   messages: {
     type: "group",
-    doc: "What people write to one node, which acknowledges it. It goes the way that earlier answers came, or else to everyone.",
+    doc: "Direct messages to one node, which acknowledges them. They follow the route of earlier answers, or are flooded.",
     members: MESSAGE_PARAMETERS,
   },
 });
@@ -155,13 +155,13 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   const reading = { port: PORT.telemetry, payload: encodeReading({ timeS: 0, value: 0 }) };
   const { length } = encodePacket({ from: 1, id: 1, hopLimit: 0, hopStart: 0, ...reading });
   return [
-    `A reading is a packet of ${length} bytes, passed on up to ${settings.hopLimit} times.`,
+    `A reading is a packet of ${length} bytes, forwarded up to ${settings.hopLimit} times.`,
     ...usualIntervals(settings),
     ...reportNotes(settings.report, context),
     LISTENING_NOTE,
     settings.report.kind === "clock"
-      ? "Readings go by the clock: alarms between two of them are not seen."
-      : "Meshtastic's firmware sends readings by the clock only: to send changes, it has to be changed.",
+      ? "Readings are sent periodically: alarms between two of them are not seen."
+      : "Meshtastic's firmware sends readings only periodically: to send changes, it has to be changed.",
   ];
 }
 
@@ -195,11 +195,12 @@ const { duplicate, forwarded, malformed, withheld } = FORWARDING_FACTS;
 
 /** What nodes of such meshes note beside what all do that pass messages on. */
 export const CLOCK_FACTS = {
-  "put-off": "something was due by the clock, and waited because the channel was busy",
+  "put-off": "a periodic packet was due, and was deferred because the channel was busy",
 } as const;
 
 export const meshtastic = defineProtocol({
-  summary: "The mesh of Meshtastic: each packet is flooded, and nodes are silent where a neighbour was faster.",
+  summary:
+    "The mesh of Meshtastic: each packet is flooded, and a node cancels its rebroadcast if a neighbour was faster.",
   source: `${FIRMWARE} and its documentation; meshtastic/protobufs 6b1ded4`,
   parameters,
   build,
@@ -215,6 +216,6 @@ export const meshtastic = defineProtocol({
     ...CROWDED_OUT_FACT,
     ...CLOCK_FACTS,
     ...MESSAGE_FACTS,
-    repeated: "a node sent its own packet again, because no neighbour was heard to pass it on",
+    repeated: "a node sent its own packet again, because no neighbour was heard to forward it",
   },
 });

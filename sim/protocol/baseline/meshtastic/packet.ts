@@ -135,7 +135,7 @@ const copies = new WeakMap<Packet, Uint8Array>();
 export function relayedCopy(packet: Packet): Uint8Array {
   const before = copies.get(packet);
   if (before !== undefined) return before;
-  if (packet.hopLimit === 0) throw new RangeError("A packet without hops left is not passed on.");
+  if (packet.hopLimit === 0) throw new RangeError("A packet without hops left is not forwarded.");
   const next = { ...packet, hopLimit: packet.hopLimit - 1, relay: 0 };
   const copy = encodePacket(next);
   copies.set(packet, copy);

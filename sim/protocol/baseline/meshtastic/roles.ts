@@ -54,7 +54,7 @@ export const ROLES: { readonly [name in RoleName]: Role } = {
 const SOURCE = "the firmware's default role is CLIENT";
 
 export const ROLE_PARAMETERS = describe({
-  router: chosenNodes("Nodes that relay first, and always: for few places with a wide view.", "0 %", SOURCE),
+  router: chosenNodes("Nodes that relay first, and always: for a few sites with a wide view.", "0 %", SOURCE),
   routerLate: chosenNodes(
     "Nodes that relay always, but after everyone else where a neighbour has done so.",
     "0 %",
@@ -72,7 +72,7 @@ export const ROLE_PARAMETERS = describe({
     SOURCE,
   ),
   sensor: chosenNodes(
-    "Nodes whose readings matter most: they are more frequent, stay so in a great mesh, and come first. With powerSaving they sleep between them, hear nothing and relay nothing.",
+    "Nodes whose readings matter most: they are more frequent, stay so in a large mesh, and come first. With powerSaving they sleep between them, hear nothing and relay nothing.",
     "0 %",
     SOURCE,
   ),

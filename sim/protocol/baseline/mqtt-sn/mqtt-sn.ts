@@ -109,7 +109,7 @@ function notes(values: MqttSnValues, context: ProtocolContext): string[] {
   said.push(...deadbandNotes(values.delta, context), ...batchNotes(values.batch, context));
   if (qos === 1) said.push("QoS 1: every message is acknowledged by the gateway with a PUBACK of 7 bytes.");
   if (values.sleep !== "off" && qos >= 0)
-    said.push("A sleeping client connects for every message that it publishes, and takes leave again.");
+    said.push("A sleeping client connects for every message that it publishes, and disconnects again.");
   said.push("The processor's work for composing a message is not counted; its bytes and airtime are.");
   return said;
 }

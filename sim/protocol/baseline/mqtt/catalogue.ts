@@ -57,7 +57,7 @@ function commonNotes(values: MqttValues, context: ProtocolContext): string[] {
   notes.push(...batchNotes(values.batch, context));
   if (values.will !== "off")
     notes.push(
-      `The broker says on ${values.will} when a node's connection broke or was silent for too long; nodes say there when they are back.`,
+      `The broker publishes on ${values.will} when a node's connection broke or was silent for too long; nodes publish there when they are back.`,
     );
   if (values.retain) notes.push("The broker keeps each node's last message for later subscribers.");
   if (values.qos === 1) notes.push("QoS 1: every message is acknowledged by the broker with a PUBACK of 4 bytes.");

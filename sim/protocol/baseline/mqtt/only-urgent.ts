@@ -21,9 +21,9 @@ export function wantedBy(values: Values, context: ProtocolContext): ((value: num
     );
   if (lifeSignsOf(values, context).silenceUs !== undefined)
     throw new ProtocolSettingError(
-      "nodes repeat their last message as a sign of life here, which would be an old alarm",
+      "nodes repeat their last message as a heartbeat here, which would be an old alarm",
       ["only"],
-      "write will: sensors/{node}/status, so that the broker tells who lives",
+      "write will: sensors/{node}/status, so that the broker reports which nodes are alive",
     );
   return (value) => urgent.has(value);
 }

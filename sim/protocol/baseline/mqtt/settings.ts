@@ -17,7 +17,7 @@ export const MQTT_PARAMETERS = describe({
     minimum: 0,
     maximum: 65_535_000_000,
     optional: true,
-    doc: "After this silence the client sends PINGREQ; the broker closes the connection after 1.5 times as long. 0 s: off. Left out: reporting.silence. A router with NAT on the way may forget TCP connections after 2 h 4 min (RFC 5382, REQ-5).",
+    doc: "After this idle time the client sends PINGREQ; the broker closes the connection after 1.5 times as long. 0 s: off. Left out: reporting.silence. A router with NAT on the way may forget TCP connections after 2 h 4 min (RFC 5382, REQ-5).",
   },
   cleanSession: {
     type: "boolean",
@@ -29,7 +29,7 @@ export const MQTT_PARAMETERS = describe({
     type: "choice",
     options: ["kept", "brief"],
     optional: true,
-    doc: "kept: a client stays connected; brief: it connects for each message and then takes leave, and does not wait to try again where that fails. Left out: brief where nodes forget connections as they sleep, as in deep sleep over Wi-Fi, and else kept.",
+    doc: "kept: a client stays connected; brief: it connects for each message and then disconnects, and does not wait to try again where that fails. Left out: brief where nodes forget connections as they sleep, as in deep sleep over Wi-Fi, and else kept.",
   },
   topic: {
     type: "text",
@@ -45,9 +45,9 @@ export const MQTT_PARAMETERS = describe({
   },
   will: {
     type: "one-of",
-    doc: "Whether subscribers are told when a node is lost: when its connection breaks, or after 1.5 times its keep-alive.",
+    doc: "Whether subscribers are notified when a node is lost: when its connection breaks, or after 1.5 times its keep-alive.",
     options: [
-      { type: "choice", doc: "The broker tells nobody.", options: ["off"] },
+      { type: "choice", doc: "No last will.", options: ["off"] },
       {
         type: "text",
         doc: "The topic of a node's status, such as sensors/{node}/status: online when it connects, offline as its last will.",
@@ -79,7 +79,7 @@ export const MQTT_PARAMETERS = describe({
   },
   batch: {
     type: "one-of",
-    doc: "Whether readings wait to travel together. A batch goes when its oldest reading is this old, when it is 512 bytes long, or at once with a reading that enters or leaves an alarm (audience.alarm): fewer messages, and later news of all else.",
+    doc: "Whether readings are batched. A batch is sent when its oldest reading is this old, when it is 512 bytes long, or at once with a reading that enters or leaves an alarm (audience.alarm): fewer messages, but higher latency for other readings.",
     options: [
       { type: "choice", doc: "Each reading goes at once.", options: ["off"] },
       {
@@ -91,7 +91,7 @@ export const MQTT_PARAMETERS = describe({
       },
     ],
     default: "off",
-    source: "own choice: readings are not to wait unless somebody says so",
+    source: "own choice: no batching unless requested",
   },
   queueMessages: {
     type: "integer",

@@ -13,7 +13,7 @@ import { LineRule } from "./line-rule.ts";
 const SAMPLE_WORK = { operations: 4, bytes: 16 };
 
 export const prediction = defineProtocol({
-  summary: "Sends a line through the last samples, and stays silent while samples keep to it.",
+  summary: "Sends a linear model of the last samples, and suppresses samples that fit it.",
   source:
     "derivative-based prediction: U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015",
   parameters: describe({

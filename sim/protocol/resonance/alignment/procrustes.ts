@@ -107,7 +107,7 @@ function requireFullRank(values: readonly number[], tolerance: number): void {
   if (rank < values.length)
     throw new AlignmentError(
       "rank-deficient",
-      `The anchors span ${rank} of ${values.length} dimensions; the rotation of the others cannot be told.`,
+      `The anchors span ${rank} of ${values.length} dimensions; the rotation of the others is undetermined.`,
     );
 }
 

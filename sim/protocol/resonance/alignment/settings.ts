@@ -37,7 +37,7 @@ const UNICAST_FRAME_BYTES = 384;
 export const alignmentParameters = describe({
   with: {
     type: "choice",
-    doc: "Who solves the Procrustes problem. `neighbour`: each node, by anchors from a neighbour, and all send in one common space. `gateway`: the gateway, for each sensor, and it alone can read events.",
+    doc: "Which node solves the Procrustes problem. `neighbour`: each node, by anchors from a neighbour, and all send in one common space. `gateway`: the gateway, for each sensor, and it alone can read events.",
     options: ["neighbour", "gateway"],
     default: "neighbour",
     source: "own choice: it serves every audience, and one broadcast of anchors serves many nodes",
@@ -73,11 +73,11 @@ export const alignmentParameters = describe({
   },
   residual: {
     type: "number",
-    doc: "Residual of the anchors above which two spaces do not fit: 0 is perfect, about 1.4 is chance.",
+    doc: "Residual of the anchors above which two spaces do not fit: 0 is perfect, about 1.4 is random.",
     exclusiveMinimum: 0,
     maximum: 2,
     default: 0.1,
-    source: "own choice: ten times the noise, and a fourteenth of chance",
+    source: "own choice: ten times the noise, and a fourteenth of the residual of random spaces",
   },
   probe: {
     type: "one-of",

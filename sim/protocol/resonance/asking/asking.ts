@@ -20,7 +20,7 @@ const parameters = describe({
     type: "choice",
     options: ["most-alike", "keywords", "all", "gateway"],
     default: "most-alike",
-    doc: "Who answers a question: the specialist whose lessons it is most like, by its vector; the one whose keywords it has, and then texts travel instead of vectors; all specialists, each of which has learnt all topics, one after the other until more than half agree; or one model at the gateway that has learnt all topics.",
+    doc: "Which model answers a question: the specialist whose training examples are nearest to its vector; the one whose keywords it has, and then texts travel instead of vectors; all specialists, each of which has learnt all topics, one after the other until more than half agree; or one model at the gateway that has learnt all topics.",
     source:
       "ryssroad/resonant.layer-chan.tun: an ensemble of specialists behind a semantic router; its rivals are own choice",
   },
@@ -175,7 +175,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
   const frames = datagrams.map(({ length }) => context.datagramFrames?.(length) ?? 1).reduce((a, b) => a + b);
   return [
     `A question of ${network.queryOf(0).length} bytes travels in V-Frames of ${bytes}, and takes ${frames} ${frames === 1 ? "frame" : "frames"} a hop.`,
-    "An answer counts once it has come to the gateway, which passes it on to who asked.",
+    "An answer counts once it reaches the gateway, which forwards it to the asking node.",
   ];
 }
 
@@ -185,11 +185,11 @@ const ASKING_FACTS = {
   malformed,
   answered: "an answer came back to the node that had asked",
   "answered-here": "a node answered its own question, since it had learnt enough",
-  "no-specialist": "nobody was known yet who could answer",
+  "no-specialist": "no node that could answer was known yet",
 } as const satisfies Facts;
 
 export const asking = defineProtocol({
-  summary: "Nodes ask in their own words, and the gateway finds who should answer.",
+  summary: "Nodes send questions in free text, and the gateway routes each to a specialist.",
   source: "ryssroad/resonant.layer-chan.tun: Ask and Think frames, and specialists behind a semantic router",
   parameters,
   build,

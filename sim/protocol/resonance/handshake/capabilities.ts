@@ -100,7 +100,7 @@ export function spaceMismatch(own: Capabilities, theirs: Capabilities): Refusal 
 function sealRequired(own: Capabilities, theirs: Capabilities): Refusal {
   return {
     code: "SEAL_REQUIRED",
-    message: "Nothing is said in the open here; a seal takes a cipher in common and salt of both sides.",
+    message: "Plaintext is not allowed here; sealing needs a common cipher and a salt from each side.",
     expected: own.crypto.join(", "),
     got: theirs.crypto.join(", "),
   };

@@ -67,7 +67,7 @@ export const inferenceSettings = describe({
   machines: {
     type: "list",
     of: { type: "text", names: "node", doc: "A node's name." },
-    doc: "Who takes part. The first asks and writes; the last of a pipeline also computes the output. Left out: all nodes, the fastest of a pipeline last.",
+    doc: "The machines that take part. The first asks and writes; the last of a pipeline also computes the output. Left out: all nodes, the fastest of a pipeline last.",
     minimumLength: 1,
     optional: true,
   },
@@ -111,7 +111,7 @@ export const inferenceSettings = describe({
   },
   states: {
     type: "choice",
-    doc: "How finely hidden states travel: 16 bits an element, 8, 4 with a scale for each 32; sparse: the largest elements alone, with their places.",
+    doc: "Precision of transmitted hidden states: 16 bits an element, 8, 4 with a scale for each 32; sparse: the largest elements alone, with their indices.",
     options: [...PRECISIONS, "sparse"],
     default: "f16",
     source: "ryssroad/resonant.layer-chan.tun: Think frames are F16",

@@ -30,7 +30,7 @@ const parameters = describe({
   },
   precision: {
     type: "choice",
-    doc: "How finely elements travel: 16 bits, 8, or 4 with a scale for each 32. adaptive: as finely as states keep up with those that follow, by how long each takes to arrive.",
+    doc: "Precision of transmitted elements: 16 bits, 8, or 4 with a scale for each 32. adaptive: as finely as states keep up with those that follow, by how long each takes to arrive.",
     options: [...PRECISIONS, "adaptive"],
     default: "f16",
     source: "ryssroad/resonant.layer-chan.tun: Think frames are F16; it plans to choose by the link's quality",
@@ -85,7 +85,7 @@ const parameters = describe({
   answerAfter: {
     type: "quantity",
     dimension: "time",
-    doc: "Silence in a stream after which its receiver says what is missing.",
+    doc: "Idle time in a stream after which its receiver reports missing frames.",
     minimum: 1,
     default: "200 ms",
     source: "own choice: a few of the longest frames at 250 kbit/s (41 ms)",
@@ -112,17 +112,17 @@ const parameters = describe({
     minimum: 1,
     maximum: 64,
     default: 2,
-    source: "own choice: a state that has to wait for another's missing frames holds up nobody",
+    source: "own choice: a state that has to wait for another's missing frames blocks no other",
   },
   compress: {
     type: "boolean",
     doc: "Whether bodies are compressed with zstd where that makes them smaller.",
     default: false,
-    source: "own choice: halves of hidden states hardly shrink",
+    source: "own choice: float16 hidden states hardly compress",
   },
   seal: {
     type: "boolean",
-    doc: "Whether frames are sealed with XChaCha20-Poly1305, 16 bytes a frame; then nothing is said or taken in the open. The key is the seed's, and as secret as that.",
+    doc: "Whether frames are sealed with XChaCha20-Poly1305, 16 bytes a frame; then no plaintext is sent or accepted. The key is the seed's, and as secret as that.",
     default: false,
     source: "own choice: as the published examples",
   },

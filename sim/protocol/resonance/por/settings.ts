@@ -7,7 +7,7 @@ import type { PhaseNetwork } from "./phase-lock.ts";
 export const phaseParameters = describe({
   coupling: {
     type: "choice",
-    doc: "How a node adjusts to others: towards their mean, by the sine of each difference (Kuramoto), with each pulse (Mirollo and Strogatz), or to the gateway's clock alone, which floods tell (FTSP).",
+    doc: "How a node adjusts to others: towards their mean, by the sine of each difference (Kuramoto), with each pulse (Mirollo and Strogatz), or to the gateway's clock alone, which is flooded (FTSP).",
     options: ["mean", "kuramoto", "pulse", "root"],
     default: "mean",
     source: "SemeAIPletinnya/proof-of-resonance-online, por_core/phase_lock.py: towards the local mean",
@@ -23,15 +23,16 @@ export const phaseParameters = describe({
   beacon: {
     type: "quantity",
     dimension: "time",
-    doc: "How often a node in step sends a beacon at most: fewer where three neighbours say the same.",
+    doc: "How often a phase-locked node sends a beacon at most: fewer where three neighbours agree.",
     minimum: 1_000,
     default: "2 min",
-    source: "own choice: clocks of ±20 ppm then part by less than the guard, even before a node knows how its own runs",
+    source:
+      "own choice: clocks of ±20 ppm then diverge by less than the guard, even before a node has estimated its drift",
   },
   search: {
     type: "quantity",
     dimension: "time",
-    doc: "The same for a node that is not in step.",
+    doc: "The same for a node that is not phase-locked.",
     minimum: 1_000,
     default: "5 s",
     source: "own choice: a strobe of 125 ms then takes a fortieth of a node's time",
@@ -39,10 +40,10 @@ export const phaseParameters = describe({
   guard: {
     type: "quantity",
     dimension: "time",
-    doc: "How far neighbours may be off while a node counts itself in step; frames are repeated around a beat for so long.",
+    doc: "How far neighbours may be off while a node considers itself phase-locked; frames are repeated around a beat for so long.",
     exclusiveMinimum: 0,
     default: "5 ms",
-    source: "own choice: twice what clocks of ±20 ppm part by in a beacon's interval, and reserve",
+    source: "own choice: twice what clocks of ±20 ppm diverge by in a beacon's interval, and reserve",
   },
   period: {
     type: "quantity",
@@ -55,7 +56,7 @@ export const phaseParameters = describe({
 });
 
 export const PHASE_FACTS = {
-  beacon: "a node told its phase",
+  beacon: "a node broadcast its phase",
   "in-step": "its neighbours' phases came within its guard",
   "out-of-step": "its neighbours' phases no longer are within its guard",
 } as const satisfies Facts;
@@ -81,6 +82,6 @@ export function phaseNotes({ coupling, beacon, guard }: Values<typeof phaseParam
   if (coupling === "root")
     return [`Phase locking to the gateway's clock: a beacon ${every}, strobed for a whole interval, ${within}.`];
   return [
-    `Phase locking by ${coupling} coupling: at most a beacon ${every} once in step, ${within}; before that, whole intervals are strobed.`,
+    `Phase locking by ${coupling} coupling: at most a beacon ${every} once locked, ${within}; before that, whole intervals are strobed.`,
   ];
 }

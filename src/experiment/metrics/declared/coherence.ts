@@ -8,7 +8,7 @@ export const COHERENCE = {
   orderParameter: {
     type: "number",
     isOptional: true,
-    doc: "how well the phases of nodes that keep a rhythm agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 where locked, near 0 where phases are spread evenly; `null` where no rhythm is kept, as the next three",
+    doc: "how well the phases of the nodes' oscillators agree at the end: Kuramoto's r = |mean of e^{iφ}|, 1 where locked, near 0 where phases are spread evenly; `null` without phase locking, as the next three",
     of: ({ looks }) => looks.at(-1)?.orderParameter ?? null,
     rows: [{ label: "order parameter at the end", as: "number" }],
   },
@@ -24,7 +24,7 @@ export const COHERENCE = {
     type: "number",
     unit: "µs",
     isOptional: true,
-    doc: "from then on, root of the mean square distance of the nodes' phases from their middle",
+    doc: "from then on, the RMS deviation of the nodes' phases from their mean",
     of: ({ errors, squaresUs2 }) => (errors === 0 ? null : Math.sqrt(squaresUs2 / errors)),
     rows: [{ label: "jitter afterwards", as: "number" }],
   },

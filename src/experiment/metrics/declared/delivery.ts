@@ -5,13 +5,13 @@ import type { SeenRun } from "../seen-run.ts";
 export const DELIVERY = {
   deliveries: {
     type: "number",
-    doc: "messages handed to members of the audience",
+    doc: "messages delivered to subscribers",
     of: ({ record }) => record.deliveries,
     rows: [{ label: "deliveries", as: "count" }],
   },
   expectedDeliveries: {
     type: "number",
-    doc: "pairs of a message, sent or dropped at its source, and a member that it should reach: every member but its origin",
+    doc: "pairs of a message, sent or dropped at its source, and a subscriber that it should reach: every subscriber but its origin",
     of: ({ expectedDeliveries }) => expectedDeliveries,
     rows: [{ label: "expected deliveries", as: "count" }],
   },
@@ -24,13 +24,13 @@ export const DELIVERY = {
   },
   membersReached: {
     type: "number",
-    doc: "members of the audience that got at least one message",
+    doc: "subscribers that received at least one message",
     of: ({ record }) => record.reached.size,
-    rows: [{ label: "members reached", as: "size" }],
+    rows: [{ label: "subscribers reached", as: "size" }],
   },
   audienceMembers: {
     type: "number",
-    doc: "all members of the audience",
+    doc: "number of subscribers",
     of: ({ members }) => members,
   },
   latencyS: {
@@ -51,7 +51,7 @@ export const DELIVERY = {
     type: "quantiles",
     unit: "s",
     isOptional: true,
-    doc: "from the first publication of a message to the last member that it reached, one value a message",
+    doc: "from the first publication of a message to the last subscriber that it reached, one value a message",
     of: ({ record }) => record.spreadS(),
     rows: [
       { at: "p50", label: "spread median", as: "time" },
@@ -62,7 +62,7 @@ export const DELIVERY = {
   hops: {
     type: "quantiles",
     isOptional: true,
-    doc: "transmissions from origin to member",
+    doc: "transmissions from origin to subscriber",
     of: ({ record }) => record.hops.quantiles(),
     rows: [
       { at: "mean", label: "hops mean", as: "number" },
@@ -72,7 +72,7 @@ export const DELIVERY = {
   roundingError: {
     type: "quantiles",
     isOptional: true,
-    doc: "where hidden states travel with fewer than 16 bits an element: by how much those that arrive are off, as a share of their length",
+    doc: "where hidden states travel with fewer than 16 bits an element: the error of the received vectors, relative to their norm",
     of: ({ record }) => record.roundingError.quantiles(),
     rows: [
       { at: "mean", label: "rounding error mean", as: "percent" },
@@ -81,7 +81,7 @@ export const DELIVERY = {
   },
   duplicates: {
     type: "number",
-    doc: "messages that a node heard again",
+    doc: "messages that a node received more than once",
     of: ({ record }) => record.facts.get("duplicate") ?? 0,
     rows: [{ label: "duplicates heard", as: "events" }],
   },
@@ -93,7 +93,7 @@ export const DELIVERY = {
   },
   facts: {
     type: "counts",
-    doc: "what nodes noted (`forwarded`, `ttl-expired` …), by fact; `resonance list PROTOCOL` explains them",
+    doc: "protocol counters (`forwarded`, `ttl-expired` …), by name; `resonance list PROTOCOL` explains them",
     of: ({ record }) => Object.fromEntries(record.facts),
     rows: [{ label: "noted", as: "events" }],
   },

@@ -7,7 +7,7 @@ const US_PER_S = 1e6;
 export const SET_UP = {
   setUp: {
     type: "onAir",
-    doc: "the part of joins, handshakes, anchors and probes in what was on air, with acknowledgements, copies and retries: `frames`, `bytes` (B), `airtimeS` (s); connections of MQTT and registrations of CoAP are not counted here",
+    doc: "traffic of joins, handshakes, anchors and probes, with acknowledgements, copies and retries: `frames`, `bytes` (B), `airtimeS` (s); connections of MQTT and registrations of CoAP are not counted here",
     of: ({ frames, bytes, airtimeUs }) => ({ frames, bytes, airtimeS: airtimeUs / US_PER_S }),
     rows: [
       { at: "frames", label: "frames on air", as: "count" },
@@ -23,14 +23,14 @@ export const SET_UP = {
     doc: "where encoders differ: from a node's first step towards alignment until it learns that it is aligned; `null` elsewhere, as the next",
     of: ({ alignmentS }) => alignmentS.quantiles(),
     rows: [
-      { at: "p50", label: "a node took, median", as: "number" },
-      { at: "max", label: "a node took, max", as: "number" },
+      { at: "p50", label: "alignment time median", as: "number" },
+      { at: "max", label: "alignment time max", as: "number" },
     ],
   },
   alignmentResidual: {
     type: "quantiles",
     isOptional: true,
-    doc: "misfit of the aligned spaces at the anchors: 0 is perfect, about 1.4 is chance",
+    doc: "misfit of the aligned spaces at the anchors: 0 is perfect, about 1.4 is random",
     of: ({ residuals }) => residuals.quantiles(),
     rows: [
       { at: "p50", label: "residual median", as: "number" },

@@ -6,7 +6,7 @@ export const SILENCE = {
   anomalousSamples: {
     type: "number",
     isOptional: true,
-    doc: "samples that the truth calls anomalous",
+    doc: "samples labelled anomalous in the ground truth",
     of: ({ anomalies }) => anomalies?.samples ?? null,
     rows: [{ label: "anomalous samples", as: "size" }],
   },
@@ -23,7 +23,7 @@ export const SILENCE = {
   anomalousWindows: {
     type: "number",
     isOptional: true,
-    doc: "alarm windows of the truth with at least one sample",
+    doc: "ground-truth alarm windows with at least one sample",
     of: ({ anomalies }) => anomalies?.windows ?? null,
     rows: [{ label: "alarm windows", as: "size" }],
   },
@@ -33,14 +33,14 @@ export const SILENCE = {
     doc: "of these, those during which their node sent nothing",
     of: ({ anomalies }) => anomalies?.missedWindows ?? null,
     rows: [
-      { label: "windows passed in silence", as: "events" },
+      { label: "windows without a message", as: "events" },
       { label: "share of windows", as: "percent", per: "anomalousWindows" },
     ],
   },
   repeats: {
     type: "number",
     isOptional: true,
-    doc: "texts sent that were about the same as their node's last one, in whatever words; `null` for readings, and where nobody said what texts are about",
+    doc: "texts sent on the same topic as their node's previous one, in any wording; `null` for readings, and where texts have no topic labels",
     of: ({ repeats }) => repeats ?? null,
     rows: [
       { label: "repeats sent", as: "count" },

@@ -25,9 +25,9 @@ export const TRAFFIC = {
   },
   forwards: {
     type: "number",
-    doc: "messages passed on by nodes that did not originate them",
+    doc: "messages forwarded by nodes that did not originate them",
     of: ({ record }) => record.facts.get("forwarded") ?? 0,
-    rows: [{ label: "messages passed on", as: "count" }],
+    rows: [{ label: "messages forwarded", as: "count" }],
   },
   framesOnAir: {
     type: "number",

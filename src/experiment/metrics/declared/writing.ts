@@ -8,9 +8,9 @@ export const WRITING = {
   tokensPerS: {
     type: "number",
     isOptional: true,
-    doc: "tokens a second while answers were written, of all users together; the wait for a machine that was lost counts; `null` without a language model, as the next",
+    doc: "tokens per second during generation, of all users together; the wait for a machine that was lost counts; `null` without a language model, as the next",
     of: ({ record, world }) => record.answers.tokensPerS(world.kernel.nowUs),
-    rows: [{ label: "tokens a second", as: "number" }],
+    rows: [{ label: "tokens per second", as: "number" }],
   },
   firstTokenS: {
     type: "quantiles",
@@ -48,6 +48,6 @@ export const WRITING = {
       const wholeS = record.answers.wholeTokenS(nowUs);
       return wholeS === null ? null : (computingJ * wholeS * US_PER_S) / (nowUs - (world.spec.warmupUs ?? 0));
     },
-    rows: [{ label: "energy a token", as: "energy" }],
+    rows: [{ label: "energy per token", as: "energy" }],
   },
 } as const satisfies Declarations<SeenRun>;

@@ -4,11 +4,11 @@ export const COLUMNS_BEFORE = {
 } as const;
 
 export const COLUMNS_AFTER = {
-  seed: "The seed of the world.",
+  seed: "The seed of the run.",
   protocol: "The protocol's name in the scenario.",
   kind: "Its kind.",
-  digest: "Digest over what can be observed: equal on every machine.",
-  failure: "Why there are no numbers; undefined where the simulation ended well.",
+  digest: "Digest of the observable events: identical on every machine.",
+  failure: "The error message; undefined where the simulation succeeded.",
 } as const;
 
 /** Columns after the metrics, so that the other columns keep their positions. */

@@ -93,8 +93,8 @@ describe("nodes that do not relay", () => {
 
 describe("what does not fit an advertisement is refused before the run:", () => {
   it.each([
-    ["{ mqtt: }", "", "packets of IP, expected messages of at most 27 bytes"],
-    ["{ meshtastic: }", "", "frames for LoRa"],
+    ["{ mqtt: }", "", "IP packets, expected messages of at most 27 bytes"],
+    ["{ meshtastic: }", "", "LoRa frames"],
     ["{ send-all: { batch: 1 min } }", "", "batch: off"],
     ["{ resonance: }", "encoder: { kind: level-hdc, dimensions: 256, range: [20 Hz, 80 Hz] }", "messages of 76 bytes"],
   ])("%s", (protocols, more, why) => {

@@ -93,9 +93,7 @@ export function unseenWarning(periodUs: number, lastsUs: number, episodes: strin
   const unseen = 1 - (lastsUs / periodUs) * (1 - exp(-periodUs / lastsUs));
   if (unseen < 0.01) return [];
   const percent = Math.round(unseen * 1000) / 10;
-  return [
-    `About ${percent} % of the ${episodes} begin and end between two samples: no protocol can notice them, and they are left out of the windows counted.`,
-  ];
+  return [`About ${percent} % of the ${episodes} fall between two samples: undetectable, and not counted.`];
 }
 
 function wholeUs(durationUs: number): number {

@@ -4,6 +4,7 @@ import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
 import { count } from "../../reports/number.ts";
+import { cut, widthOf } from "../../reports/text.ts";
 import type { SweepOptions, SweepProgress } from "../library/sweep/sweep.ts";
 import type { SweepListeners } from "../library/sweep/swept.ts";
 import { asExpected } from "./expected.ts";
@@ -22,7 +23,7 @@ import {
   withLog,
 } from "./scenario-options.ts";
 import { judged, pageInto, printVerdict } from "./study-page.ts";
-import { complain, jsonText, print } from "./terminal.ts";
+import { complain, jsonText, print, stderrColumns } from "./terminal.ts";
 
 const set = listFlag(
   "set",
@@ -45,7 +46,7 @@ const out = textFlag(
 );
 const until = optional(
   Flag.Literals("until", ["certain"]),
-  "Stop as soon as the result is statistically certain, or after --seeds seeds (default: 100)",
+  "Stop as soon as the result is statistically certain, at the latest after --seeds (default: 100)",
 );
 const shard = textFlag(
   "shard",
@@ -137,7 +138,7 @@ export const sweep = Command.make(
 function shown<A>(work: (listeners: SweepListeners) => Promise<A>): Effect.Effect<A, Failure> {
   const progress = progressLine();
   const listeners: SweepListeners = {
-    onProgress: (done) => progress.atTimes(() => progressText(done)),
+    onProgress: (done) => progress.atTimes(() => progressText(done, stderrColumns())),
     onFailure: (sentence) => progress.say(`Failed: ${sentence}`),
     onNotes: (sentences) => sentences.forEach(progress.say),
   };
@@ -152,13 +153,20 @@ function shardOf(text: string | undefined): Effect.Effect<SweepOptions["shard"],
   return Effect.fail(wrongInput(`--shard: found "${text}", expected PART/TOTAL, such as 3/16.`));
 }
 
-/** "3 of 20 seeds over 5 combinations, 47 of 220 simulations, about 2 min left; resonance leads: …". */
-function progressText(progress: SweepProgress): string {
+/**
+ * "3 of 20 seeds over 5 combinations, 47 of 220 simulations, about 2 min left; Resonance leads in 4 of 5". Parts are
+ * dropped until it fits: a terminal cannot replace a line that has wrapped.
+ */
+export function progressText(progress: SweepProgress, width: number): string {
   const { cells, seedsDone, seeds, simulationsDone, simulations, leftS, leader } = progress;
   const over = cells === 1 ? "" : ` over ${count(cells)} combinations`;
   const left = leftS === undefined ? "" : `, about ${durationText(leftS)} left`;
   const leads = leader === undefined ? "" : `; ${leader}`;
-  return `${count(seedsDone)} of ${count(seeds)} seeds${over}, ${count(simulationsDone)} of ${count(simulations)} simulations${left}${leads}`;
+  const ofSeeds = `${count(seedsDone)} of ${count(seeds)} seeds`;
+  const counts = `${ofSeeds}${over}, ${count(simulationsDone)} of ${count(simulations)} simulations${left}`;
+  return (
+    [`${counts}${leads}`, `${ofSeeds}${left}${leads}`].find((text) => widthOf(text) <= width) ?? cut(counts, width)
+  );
 }
 
 function durationText(seconds: number): string {

@@ -15,6 +15,11 @@ export const shown = Effect.map(TerminalCapabilities, ({ canColor }) => ({
   width: columns(process.stdout.columns),
 }));
 
+/** The width of progress lines. */
+export function stderrColumns(): number {
+  return columns(process.stderr.columns);
+}
+
 /** The terminal's width; some terminals say that it is 0 when they do not know. */
 function columns(terminal: number | undefined): number {
   const candidates = [terminal, Number(process.env.COLUMNS)];

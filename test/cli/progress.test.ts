@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { progressOn, stageText } from "../../src/cli/progress.ts";
+import { progressText } from "../../src/cli/sweep.ts";
 
 function terminal(isTTY: boolean) {
   const written: string[] = [];
@@ -80,4 +81,19 @@ describe("progress", () => {
     expect(stageText(at(0.5), 9001)).toBe("50 %, about 10 s left");
     expect(stageText(at(0.01), 99 * 60_000)).toBe("1 %, about 99 min left");
   });
+});
+
+it("a sweep's progress fits the line, and keeps the leader while there is room", () => {
+  const leader = "x".repeat(50);
+  const progress = { cells: 1, seedsDone: 3, seeds: 20, simulationsDone: 47, simulations: 220, leftS: 90, leader };
+  const shown = [200, 100, 60, 20].map((width) => {
+    const text = progressText(progress, width);
+    return { fits: text.length <= width, simulations: text.includes("220"), leader: text.includes(leader) };
+  });
+  expect(shown).toEqual([
+    { fits: true, simulations: true, leader: true },
+    { fits: true, simulations: false, leader: true },
+    { fits: true, simulations: true, leader: false },
+    { fits: true, simulations: false, leader: false },
+  ]);
 });

@@ -47,7 +47,7 @@ export function sure(worlds: number): string {
 }
 
 export function unsure({ one, other, isMore }: Compared): string {
-  return Math.abs(one - other) >= WORTH && isMore === 0 ? "; other chances turn that" : "";
+  return Math.abs(one - other) >= WORTH && isMore === 0 ? "; other seeds reverse that" : "";
 }
 
 /** "78 %", "2.1 %". */

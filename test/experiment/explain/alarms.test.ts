@@ -48,7 +48,7 @@ it.each([
     struck({ kind: "sensor-stuck", who: ["node-1"] }),
     [
       "Its sensor was stuck from 00:04 on: a fault.",
-      "It told 50 °C where 70 °C was true.",
+      "It reported 50 °C where 70 °C was the true value.",
       "node-1 sent no reading of it: the change was below its threshold (0 ≤ 5).",
     ],
   ],
@@ -112,7 +112,7 @@ it("names the setting of a queue that was full, where there is one", () => {
 it("says that an alarm was believed in already", () => {
   const story = storyOf(struck({ kind: "sensor-drift", who: ["node-1"], offset: "30 °C" }));
   expect(story.slice(2)).toEqual([
-    "It told 100 °C where 70 °C was true.",
+    "It reported 100 °C where 70 °C was the true value.",
     "Its message sent at 00:05 arrived 7 ms later.",
     "gateway was already in alarm, from 80 °C received at 00:04, and detected no new one.",
   ]);

@@ -32,7 +32,7 @@ describe("PoR-Gain", () => {
     expect(() => studyGain(solo, [])).toThrow("There are no answers in turns.");
     expect(() => studyGain(solo, [{ task_id: "t", turns: [] }])).toThrow("The task t has no turns.");
     expect(() => studyGain([], [{ task_id: "t", turns: [turn("", "", "")] }])).toThrow(
-      "There is no solo answer for the task t alone.",
+      "There is no solo answer for the task t.",
     );
   });
 });

@@ -145,7 +145,7 @@ Battery life (* were idle listening free)
   deaths in the run: 0 | 0
 Cost of suppression
   alarm windows: n/a | n/a
-  windows passed in silence: n/a | n/a
+  windows without a message: n/a | n/a
   share of windows, %: n/a | n/a
   anomalous samples: n/a | n/a
   anomalous samples not sent: n/a | n/a
@@ -160,7 +160,7 @@ Cost of suppression
   age of information p99, s: 297.0 | 1,706
   AoII mean, µs: 2.675 | 0.007217
   AoII p99, µs: 0 | 0
-  estimation error, % of data range: 0.3624 | 3.683
+  RMS error, % of data range: 0.3624 | 3.683
   time without estimate, %: 0.001236 | 4.593e-5
   estimates out of tolerance: 11 | 30
   not corrected by a message: 0 | 0

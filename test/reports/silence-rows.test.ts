@@ -36,7 +36,7 @@ describe("the price of silence", () => {
     const shown = labels(sample, "Cost of suppression").join();
     for (const label of ["events × subscribers", "false alarms", "detection delay p99", "age of information mean"])
       expect(shown).toContain(label);
-    for (const label of ["AoII", "estimation error", "not corrected by a message", "corrected after"])
+    for (const label of ["AoII", "RMS error", "not corrected by a message", "corrected after"])
       expect(shown).toContain(label);
     expect(shown).not.toContain("failure detection");
   });
@@ -44,7 +44,7 @@ describe("the price of silence", () => {
   it("leaves out what no protocol defines, rather than showing zeros", () => {
     const before = labels(resultOf({}), "Cost of suppression");
     expect(before.at(-1)).toBe("share of samples");
-    expect(labels(resultOf({ nrmse: 0 }), "Cost of suppression")).toEqual([...before, "estimation error"]);
+    expect(labels(resultOf({ nrmse: 0 }), "Cost of suppression")).toEqual([...before, "RMS error"]);
   });
 
   it("tells of deaths where there were any", () => {

@@ -98,7 +98,7 @@ export const BELIEFS = {
     doc: "root mean square over time of estimate minus ground truth, divided by the range of all nodes' true readings",
     of: ({ deviation: { knownUs, squareUs }, high, low }) =>
       knownUs > 0 && high - low > 0 ? Math.sqrt(squareUs / knownUs) / (high - low) : null,
-    rows: [{ label: "estimation error", as: "percent", unit: "% of data range" }],
+    rows: [{ label: "RMS error", as: "percent", unit: "% of data range" }],
   },
   unknownShare: {
     type: "number",

@@ -30,9 +30,10 @@ const COLOURS = ["#0072b2", "#d55e00", "#009e73", "#000000", "#cc79a7", "#e69f00
 const DASHES = [[5, 2.5], [], [1.5, 1.5], [6, 2, 1.5, 2], [9, 3], [6, 2, 1.5, 2, 1.5, 2]];
 const SHAPES = ["square", "circle", "triangle-up", "diamond", "triangle-down"];
 
-const FONT_SIZE = 9;
+export const FONT_SIZE = 9;
 /** Of an average character, for wrapping text before it is measured. */
 const CHARACTER_WIDTH = 0.58 * FONT_SIZE;
+const NOTE_CHARACTER_WIDTH = 0.47 * (FONT_SIZE - 2);
 /** With its axis, one panel fills a column of 3.5 in (252 pt), and three fill the text width. */
 const PANEL = { alone: 195, several: 140, height: 125, gap: 14 };
 const KEY = { height: 12, sample: 26, gap: 5 };
@@ -43,32 +44,46 @@ const TICKS_MAX = 7;
 /** Without a precision, Vega would label a tick at 0.15 with "0.1". */
 const TICK_FORMAT = ",.10~r";
 
-function isLogarithmic(values: readonly number[]): boolean {
+export function isLogarithmic(values: readonly number[]): boolean {
   const sorted = values.toSorted((a, b) => a - b);
   return sorted[0] > 0 && sorted.at(-1)! >= LOG_SPAN * sorted[0];
 }
 
-/** The specification, with its data and style inside. */
-export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): TopLevelSpec {
-  const columns = panels.length === 4 ? 2 : Math.min(3, panels.length);
-  const width = panels.length === 1 ? PANEL.alone : PANEL.several;
-  const fullWidth = columns * width + (columns - 1) * PANEL.gap;
+/** The name of a figure's data, by which a page replaces it. */
+export const MARKS = "marks";
+export const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
+
+/** The encodings that tell lines apart. */
+export function stylesOf(lines: readonly string[]) {
   const styleOf = <A>(range: readonly A[]) => ({
     field: "line",
     type: "nominal",
     scale: { domain: lines, range: lines.map((_, i) => range[i % range.length]) },
     legend: null,
   });
-  const [color, strokeDash, shape] = [styleOf(COLOURS), styleOf(DASHES), styleOf(SHAPES)];
+  return { color: styleOf(COLOURS), strokeDash: styleOf(DASHES), shape: styleOf(SHAPES) };
+}
 
-  const isLogY = isLogarithmic(marks.map(({ mean }) => mean)) && marks.every(({ low = 1 }) => low > 0);
-  const y = (field: string) => ({
+/** A quantitative position whose scale fits the data. */
+export function valueAxis(field: string, title: string, isLog = false) {
+  return {
     field,
     type: "quantitative",
-    title: isLogY ? `${yTitle}, log scale` : yTitle,
-    scale: isLogY ? { type: "log", nice: false, padding: 6 } : { zero: false, nice: false, padding: 6 },
-    axis: { tickCount: isLogY ? 3 : 5, format: TICK_FORMAT },
-  });
+    title: isLog ? `${title}, log scale` : title,
+    scale: isLog ? { type: "log", nice: false, padding: 6 } : { zero: false, nice: false, padding: 6 },
+    axis: { tickCount: isLog ? 3 : 5, format: TICK_FORMAT },
+  };
+}
+
+export function panelWidth(panels: readonly string[]): number {
+  return panels.length === 1 ? PANEL.alone : PANEL.several;
+}
+
+/** One metric against one parameter, with its data and style inside. */
+export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): TopLevelSpec {
+  const { color, strokeDash, shape } = stylesOf(lines);
+  const isLogY = isLogarithmic(marks.map(({ mean }) => mean)) && marks.every(({ low = 1 }) => low > 0);
+  const y = (field: string) => valueAxis(field, yTitle, isLogY);
   const interval = { y: y("low"), y2: { field: "high" }, color };
   const varying = [{ filter: "datum.x !== null" }];
   const constant = [{ filter: "datum.x === null" }];
@@ -77,10 +92,9 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
     "values" in x
       ? { x: numericAxis(x.title, x.values) }
       : {
-          x: categoricalAxis(x.title, x.categories, width),
+          x: categoricalAxis(x.title, x.categories, panelWidth(panels)),
           xOffset: { field: "line", scale: { domain: lines.filter((line) => moving.has(line)) } },
         };
-  const point = { type: "point", filled: true, size: 26, opacity: 1 };
   const layer = [
     { transform: constant, mark: { type: "rect", opacity: 0.15 }, encoding: interval },
     {
@@ -92,17 +106,44 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
     ...("values" in x
       ? [{ transform: varying, mark: "line", encoding: { ...position, y: y("mean"), color, strokeDash } }]
       : []),
-    { transform: varying, mark: point, encoding: { ...position, y: y("mean"), color, shape } },
+    { transform: varying, mark: POINT, encoding: { ...position, y: y("mean"), color, shape } },
   ];
   const hasMarks = ({ transform }: (typeof layer)[number]) =>
     marks.some((mark) => (mark.x === null) === (transform === constant));
-  const body = { width, height: PANEL.height, layer: layer.filter(hasMarks) };
+  const entries = lines.map((line) => ({
+    line,
+    hasShape: moving.has(line),
+    hasDash: "values" in x || marks.some((mark) => mark.line === line && mark.x === null),
+  }));
+  return framedSpec({ panels, marks, note, entries, layer: layer.filter(hasMarks) });
+}
+
+export interface Frame {
+  readonly panels: readonly string[];
+  readonly marks: readonly { readonly panel: string }[];
+  readonly note: string;
+  /** Of the key; none: there is no key. */
+  readonly entries: readonly { readonly line: string; readonly hasShape: boolean; readonly hasDash: boolean }[];
+  /** What each panel draws. */
+  readonly layer: readonly object[];
+  /** Applied to the marks of all panels together. */
+  readonly transform?: readonly object[];
+}
+
+/** What all figures share: a key, panels with common scales, a note and the style. */
+export function framedSpec({ panels, marks, note, entries, layer, transform }: Frame): TopLevelSpec {
+  const columns = panels.length === 4 ? 2 : Math.min(3, panels.length);
+  const width = panelWidth(panels);
+  const fullWidth = columns * width + (columns - 1) * PANEL.gap;
+  const lines = entries.map(({ line }) => line);
+  const { color, strokeDash, shape } = stylesOf(lines);
+  const body = { width, height: PANEL.height, layer };
   const header = { title: null, labelExpr: "split(datum.value, ', ')", labelFontSize: FONT_SIZE, labelPadding: 3 };
   const chart =
     panels.length === 1
       ? body
       : {
-          facet: { field: "panel", type: "nominal", sort: panels, header },
+          facet: { field: "panel", type: "nominal", sort: { field: "rank", op: "min" }, header },
           columns,
           spacing: PANEL.gap,
           spec: body,
@@ -112,12 +153,10 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
   // Vega's own legend shows either the dash or the shape of a line, so the key is a small chart.
   const keyWidth = KEY.sample + 3 * KEY.gap + CHARACTER_WIDTH * Math.max(...lines.map(({ length }) => length));
   const keysInRow = Math.max(1, Math.floor(fullWidth / keyWidth));
-  const keys = lines.map((line, i) => ({
-    line,
+  const keys = entries.map((entry, i) => ({
+    ...entry,
     left: (i % keysInRow) * keyWidth,
     top: (Math.floor(i / keysInRow) + 0.5) * KEY.height,
-    hasShape: moving.has(line),
-    hasDash: "values" in x || marks.some((mark) => mark.line === line && mark.x === null),
   }));
   const at = (offset: number) => ({
     x: { value: { expr: `datum.left + ${offset}` } },
@@ -134,7 +173,7 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
         mark: "rule",
         encoding: { ...at(0), x2: at(KEY.sample).x, color, strokeDash },
       },
-      { transform: [{ filter: "datum.hasShape" }], mark: point, encoding: { ...at(KEY.sample / 2), color, shape } },
+      { transform: [{ filter: "datum.hasShape" }], mark: POINT, encoding: { ...at(KEY.sample / 2), color, shape } },
       {
         mark: { type: "text", align: "left", fontSize: FONT_SIZE },
         encoding: { ...at(KEY.sample + KEY.gap), text: { field: "line" } },
@@ -143,17 +182,22 @@ export function figureSpec({ x, yTitle, panels, lines, marks, note }: Figure): T
   };
 
   const text = { labelFontSize: FONT_SIZE, titleFontSize: FONT_SIZE, titleFontWeight: "normal" };
+  const values = marks.map((mark) => ({ ...mark, rank: panels.indexOf(mark.panel) }));
   const spec = {
     $schema: "https://vega.github.io/schema/vega-lite/v6.json",
-    title: { text: proseLines(note, "", Math.floor(fullWidth / CHARACTER_WIDTH)), orient: "bottom" },
+    title: { text: proseLines(note, "", Math.floor(fullWidth / NOTE_CHARACTER_WIDTH)), orient: "bottom" },
     spacing: 6,
-    vconcat: [key, { data: { values: marks }, ...chart }],
+    vconcat: [
+      ...(entries.length === 0 ? [] : [key]),
+      { data: { name: MARKS, values }, ...(transform && { transform }), ...chart },
+    ],
     config: {
       background: "white",
       font: "Helvetica, Arial, sans-serif",
       padding: 3,
       view: { stroke: "#888888" },
       axis: { ...text, domain: false, gridColor: "#e6e6e6", tickSize: 3, labelOverlap: "greedy", labelSeparation: 3 },
+      legend: text,
       line: { strokeWidth: 1.3 },
       rule: { strokeWidth: 1.3 },
       title: { fontSize: FONT_SIZE - 2, fontWeight: "normal", color: "#444444", anchor: "start", offset: 6 },
@@ -180,7 +224,7 @@ function numericAxis(title: string, values: readonly number[]) {
   };
 }
 
-function categoricalAxis(title: string, categories: readonly string[], width: number) {
+export function categoricalAxis(title: string, categories: readonly string[], width: number) {
   const fits = categories.every(({ length }) => length * CHARACTER_WIDTH <= width / categories.length);
   return {
     field: "x",

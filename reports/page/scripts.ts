@@ -33,6 +33,7 @@ function read(): readonly string[] {
     `/*! Vega, and D3 in it (ISC licence, copyright Mike Bostock).\n${licence}*/\n${readFileSync(join(vega, "vega.min.js"), "utf8")}`,
     withoutModule(interpreter),
     readFileSync(fileURLToPath(new URL("./client/commands.mjs", import.meta.url)), "utf8"),
+    readFileSync(fileURLToPath(new URL("./client/explorer.mjs", import.meta.url)), "utf8"),
     readFileSync(fileURLToPath(new URL("./client/client.mjs", import.meta.url)), "utf8"),
   ];
 }

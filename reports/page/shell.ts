@@ -29,7 +29,7 @@ export function pageWith({ title, facts, about, main, drawings, simulator }: Pag
 <style>${new Html(STYLE)}</style>
 </head>
 <body>
-<a class="skip" href="#main">Skip to the verdict</a>
+<a class="skip" href="#main">Skip to the result</a>
 <header>
 <p class="facts">${facts.map(line).join(" · ")}</p>
 <h1 dir="auto">${heading}</h1>

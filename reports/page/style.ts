@@ -108,6 +108,18 @@ code{font-family:ui-monospace,SFMono-Regular,Menlo,Consolas,"DejaVu Sans Mono",m
 .asked dt{font-weight:600}
 .asked dd{margin:0 0 .8rem;max-width:70ch}
 .verdict+.figures,.picture-part{margin-top:1.2rem}
+.explorer .controls{position:static;box-shadow:none}
+.explorer-cards{display:flex;flex-wrap:wrap;gap:1.2rem}
+.explorer figure{flex:1 1 auto;max-width:100%}
+.explorer figure form{display:flex;flex-wrap:wrap;gap:.3rem 1.2rem;font-size:.85rem;margin-bottom:.5rem}
+.explorer [hidden]{display:none!important}
+.explorer .plot{overflow-x:auto}
+.explorer .plot svg{display:block;max-width:100%;height:auto;margin:auto}
+.explorer .plot .mark-symbol path{stroke:transparent;stroke-width:6;cursor:pointer}
+.explorer .runs,.explorer figcaption{contain:inline-size}
+.explorer .runs pre{max-height:14rem;font-size:.78rem;white-space:pre-wrap}
+@media screen and (prefers-color-scheme:dark){:root:not([data-theme=light]) figure:not([data-view=heat]) .plot svg{filter:invert(.91) hue-rotate(180deg)}}
+@media screen{:root[data-theme=dark] figure:not([data-view=heat]) .plot svg{filter:invert(.91) hue-rotate(180deg)}}
 .ranges{padding-left:1.4rem}
 .ranges>li{margin:.8rem 0;break-inside:avoid}
 .ranges h3{margin:0;font-size:1rem}

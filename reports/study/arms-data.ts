@@ -6,6 +6,8 @@ import type { Summary } from "../protocols/summary.ts";
 import type { Cell, CsvTable } from "./csv.ts";
 import type { Site } from "./sites.ts";
 
+export const SETTINGS_FILE = "settings.csv";
+
 /** Spreads as columns: the middle value, and the ends of the middle half. */
 const SPREADS = [
   ["lifeYears", ({ arm }) => spreadOf(arm.worlds.flatMap((world) => (world && lifeYears(world)) ?? []))],

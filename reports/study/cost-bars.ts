@@ -12,7 +12,9 @@ const NONE_MISSED = "No alarm was missed in any world.";
 const NONE_KNOWN = "No alarm happened or is defined, so that nothing tells what silence misses.";
 
 export function costChart(drawn: readonly DrawnSite[], gauge: Gauge): Chart | undefined {
-  const known = drawn.flatMap(({ arms }) => arms.map(({ cost }) => cost!.high * gauge.perBase)).filter(Number.isFinite);
+  // Where alarms were missed, cost alone would mislead: the explorer shows the trade-off.
+  if (drawn.some(({ site }) => site.arms.some(({ missed }) => (missed?.missed ?? 0) > 0))) return undefined;
+  const known = drawn.flatMap(({ best }) => best.map(({ cost }) => cost!.high * gauge.perBase)).filter(Number.isFinite);
   const top = Math.max(0, ...known) || 1;
   const cost = (value: number) => (Number.isFinite(value) ? rounded(value * gauge.perBase)! : top);
   const rows = drawn.flatMap(({ site, best }) =>
@@ -31,7 +33,7 @@ export function costChart(drawn: readonly DrawnSite[], gauge: Gauge): Chart | un
     })),
   );
   if (rows.length === 0) return undefined;
-  const isKnown = drawn.some(({ arms }) => arms.some(({ missed }) => missed !== undefined));
+  const isKnown = drawn.some(({ site }) => site.arms.some(({ missed }) => missed !== undefined));
   const sites = drawn.map(({ site }) => site.label);
   const isSet =
     gauge.kind !== "speed" || drawn.some(({ best }) => best.some(({ arm }) => Object.keys(arm.choices).length > 0));

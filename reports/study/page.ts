@@ -20,11 +20,13 @@ import {
 } from "../protocols/columns.ts";
 import type { Summary } from "../protocols/summary.ts";
 import { listWords, missedWithin } from "../protocols/words.ts";
-import { renderSvg } from "../render/svg.ts";
+import { renderSpec, renderSvg } from "../render/svg.ts";
 import { percentOf } from "../verdict/compared.ts";
 import type { Answered, StudyAnswer } from "./advice.ts";
+import { SETTINGS_FILE } from "./arms-data.ts";
 import { csvOf } from "./csv.ts";
-import { dataFigure } from "./data-figure.ts";
+import { dataFigure, dataLink } from "./data-figure.ts";
+import { explorerSection } from "./explorer.ts";
 import { FLIP_FILE, flipSection } from "./flip/section.ts";
 import { factsOf, type StudyView } from "./view.ts";
 
@@ -47,6 +49,7 @@ export function renderStudyPage(
     facts: factsOf(study),
     about: study.description ?? "",
     main: html`${comparison === undefined ? verdictSection(answer, study.failures.length) : answerHtml(comparison)}
+${view.explorer === undefined ? "" : explorerSection(view.explorer, dataLink(SETTINGS_FILE, view.settings))}
 ${listSection("expected", "What was expected", view.expected)}
 ${figures}
 ${comparison === undefined ? "" : answerDetailsHtml(comparison)}
@@ -181,7 +184,10 @@ export async function filesOf(
   simulator?: PageSimulator | string,
 ): Promise<{ readonly [path: string]: string | Uint8Array }> {
   const pictures = await picturesOf(view);
+  const tradeOff = view.explorer?.tradeOff;
   return {
+    [`data/${SETTINGS_FILE}`]: csvOf(view.settings),
+    ...(tradeOff !== undefined && { "charts/trade-off.svg": await renderSpec(tradeOff) }),
     ...Object.fromEntries(view.charts.map(({ file, table }) => [`data/${file}`, csvOf(table)])),
     ...(view.flip !== undefined && { [`data/${FLIP_FILE}`]: csvOf(view.flip.table) }),
     ...Object.fromEntries(pictures.map(({ chart, svg }) => [`charts/${chart.id}.svg`, svg])),

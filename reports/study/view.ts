@@ -14,10 +14,12 @@ import { seedsWords } from "../protocols/words.ts";
 import { type Saving, savingsOf } from "../verdict/savings.ts";
 import { worded } from "../verdict/worded.ts";
 import { advisedSite, type StudyAdvice, type StudyAnswer } from "./advice.ts";
-import { armsData } from "./arms-data.ts";
+import { armsData, SETTINGS_FILE } from "./arms-data.ts";
 import { costChart } from "./cost-bars.ts";
+import type { CsvTable } from "./csv.ts";
 import type { StudyChart } from "./data-figure.ts";
 import { drawnOf } from "./drawn.ts";
+import type { Explorer } from "./explorer.ts";
 import type { FlipView } from "./flip/section.ts";
 import { flipViewOf } from "./flip/view.ts";
 import { mapChart } from "./map.ts";
@@ -26,7 +28,6 @@ import { SettingWords } from "./settings.ts";
 import { type SilenceView, silenceViewOf } from "./silence/view.ts";
 import { SILENCE_CONFIDENCE } from "./silence/words.ts";
 import { type Site, sitesOf } from "./sites.ts";
-import { tradeOffChart } from "./trade-off.ts";
 import { placesData, placesOf } from "./where.ts";
 
 export interface StudyView {
@@ -34,6 +35,10 @@ export interface StudyView {
   readonly answer: StudyAnswer;
   /** What the page begins with; left out where it presents advice instead. */
   readonly comparison?: Answer;
+  /** Figures of any metric against any parameter; left out where there are no results. */
+  readonly explorer?: Explorer | undefined;
+  /** A row for each protocol and setting. */
+  readonly settings: CsvTable;
   /** How far the verdict holds, each a sentence. */
   readonly confidence: readonly string[];
   readonly gauge: Gauge;
@@ -64,13 +69,9 @@ export function viewOf(whole: Study, verdict: Verdict, advice?: StudyAdvice): St
   const savings = advice === undefined ? attributionOf(study) : [];
   const silence = advice === undefined ? silenceViewOf(study, words) : undefined;
   const answer = advice ?? { headline: said.headline, sentences: [] };
-  const { drawn, leftOut } = drawnOf(sites, gauge);
-  const costs = {
-    chart: tradeOffChart(drawn, gauge) ?? costChart(drawn, gauge),
-    file: "settings.csv",
-    table: armsData(study, sites),
-    leftOut,
-  };
+  const { drawn, leftOut } = drawnOf(sites);
+  const settings = armsData(study, sites);
+  const costs = { chart: costChart(drawn, gauge), file: SETTINGS_FILE, table: settings, leftOut };
   const places = placesOf(study, verdict, words);
   const where = {
     chart: mapChart(places) ?? ratioChart(places),
@@ -89,6 +90,7 @@ export function viewOf(whole: Study, verdict: Verdict, advice?: StudyAdvice): St
     confidence: silence === undefined ? confidence : [SILENCE_CONFIDENCE],
     gauge,
     sites,
+    settings,
     charts: silence === undefined ? charts : [silence.chart, ...charts],
     savings: savingsOf(study, savings),
     silence,
@@ -99,7 +101,7 @@ export function viewOf(whole: Study, verdict: Verdict, advice?: StudyAdvice): St
   };
 }
 
-/** Worlds, size, length and version of a study; what was varied is left out, and so is the only world of language models. */
+/** Seeds, size, length and version of a study; what was varied is left out, and so is the single seed of language models. */
 export function factsOf({ seeds, nodes, durationS, warmupS, version, axes, arms }: Study): readonly string[] {
   const isVaried = (what: RegExp) =>
     axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));

@@ -27,7 +27,7 @@
   const vega = /** @type {any} */ (globalThis).vega;
   /** @type {Drawings} */
   const drawings = JSON.parse(document.getElementById("drawings")?.textContent ?? "");
-  const controls = /** @type {HTMLFormElement | null} */ (document.querySelector("form.controls"));
+  const controls = /** @type {HTMLFormElement | null} */ (document.querySelector("form.controls:not([name=explorer])"));
   const themes = /** @type {HTMLFormElement | null} */ (document.querySelector("form.theme"));
   const systemIsDark = matchMedia("(prefers-color-scheme: dark)");
   const tip = document.createElement("div");
@@ -189,11 +189,15 @@
     const drawing = drawings.charts.find((one) => one.id === id);
     const view = views.get(id);
     if (drawing === undefined || view === undefined) return;
-    const blob = await pictureOf(drawing, view, form);
+    download(await pictureOf(drawing, view, form), `${id}.${form}`);
+  }
+
+  /** @param {Blob | null} blob @param {string} name */
+  function download(blob, name) {
     if (blob === null) return;
     const link = document.createElement("a");
     link.href = URL.createObjectURL(blob);
-    link.download = `${id}.${form}`;
+    link.download = name;
     link.click();
     setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
   }
@@ -282,4 +286,5 @@
   readyForPrint();
   chooseFirst();
   drawWhenReached();
+  /** @type {any} */ (globalThis).startExplorer({ vega, showTip, download, element });
 })();

@@ -3,21 +3,27 @@ import type { Answer } from "../../../reports/answer/answer.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
 import { worded } from "../../../reports/verdict/worded.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
+import { compareStudy } from "../../study/comparison.ts";
 import { contestOf } from "../../verdict/contest.ts";
 import { simulatedOf } from "../../verdict/spread.ts";
 import type { Verdict } from "../../verdict/verdict.ts";
+import { outlierCommands, type RunCommands } from "../plot/runs.ts";
 import { comparisonAnswer, congestionWarnings, section } from "./answer.ts";
 
 /**
  * The study's own warnings are left out: commands print them on stderr.
  * @param verdict of the sequential test, which chooses settings on some seeds and compares them on the others
+ * @param runs left out where the results are in no folder: outliers are then not listed
  */
 export function sweepAnswer(
   study: Study,
   verdict: Verdict,
   { silence, flip, expected, study: judged }: StudyView,
+  runs?: RunCommands,
 ): Answer {
-  const answer = comparisonAnswer(study);
+  const comparison = compareStudy(study);
+  const answer = comparisonAnswer(study, comparison);
+  const outliers = runs === undefined ? [] : outlierCommands(study, comparison.primary, runs);
   const { circumstances, confidence } = worded(judged, verdict);
   const places = circumstances.flatMap(({ circumstances: factors, headline, remarks }) => {
     const where = Object.entries(factors).map(([path, value]) => `${path} ${value}: `);
@@ -43,9 +49,19 @@ export function sweepAnswer(
       ),
       ...section("expectations", "Expectations", expected),
       ...answer.sections,
+      ...section(
+        "outliers",
+        "Outliers (modified z-score above 3.5, and 10 % or more from the median of the seeds)",
+        outliers.map(({ purpose, command }) => `${purpose}: ${command}`),
+        true,
+      ),
       ...section("best", "Best protocol and setting, by the sequential test", [...places, ...confidence], true),
       ...section("assumptions", "Assumptions", study.assumptions, true),
     ],
+    next: outliers.slice(0, 1).map(({ purpose, command }) => ({
+      purpose: `Outlier, ${purpose}`,
+      command,
+    })),
     warnings: [
       ...answer.warnings,
       ...congestionWarnings(study),

@@ -1,11 +1,12 @@
 /** One metric against the swept parameters, as a table, as CSV and as a figure. */
 import type { Answer, Table } from "../../../reports/answer/answer.ts";
 import { columnTitle } from "../../../reports/answer/cells.ts";
-import type { Figure } from "../../../reports/figure/spec.ts";
+import type { Figure, FigureMark } from "../../../reports/figure/spec.ts";
 import { ArmNames } from "../../../reports/protocols/arm-names.ts";
 import type { CsvTable } from "../../../reports/study/csv.ts";
 import { SettingWords } from "../../../reports/study/settings.ts";
 import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
+import { methodOf } from "../../study/estimate.ts";
 import { MISSED_ALARMS } from "../../study/quantity.ts";
 import { combinationsOf, keyOf, type Series, type SeriesPoint, seriesOf } from "../../study/series.ts";
 import { methodWords, studyFacts } from "../compare/answer.ts";
@@ -30,7 +31,12 @@ export interface Plot {
   readonly lines: readonly string[];
 }
 
-const pathsOf = (axes: readonly SweptAxis[]) => axes.flatMap(({ paths }) => paths);
+export const pathsOf = (axes: readonly SweptAxis[]) => axes.flatMap(({ paths }) => paths);
+
+/** The parameters that belong to some axes. */
+export function only(parameters: Parameters, axes: readonly SweptAxis[]): Parameters {
+  return Object.fromEntries(pathsOf(axes).flatMap((path) => (path in parameters ? [[path, parameters[path]]] : [])));
+}
 
 /** @throws {PlotError} where the request does not fit the study, or no result has the metric */
 export function plotOf(study: Study, request: PlotRequest): Plot {
@@ -42,8 +48,6 @@ export function plotOf(study: Study, request: PlotRequest): Plot {
       `No result has a value of ${request.metric}: the scenario does not measure it. Choose another.`,
     );
   const names = new ArmNames(study);
-  const only = (parameters: Parameters, axes: readonly SweptAxis[]) =>
-    Object.fromEntries(pathsOf(axes).flatMap((path) => (path in parameters ? [[path, parameters[path]]] : [])));
   const xAxes = layout.x === undefined ? [] : [layout.x.axis];
   const steps = new Map(combinationsOf(xAxes).map((one, step) => [keyOf(one, pathsOf(xAxes)), step]));
   const placed = series.points.map((point) => ({
@@ -69,12 +73,12 @@ export function plotOf(study: Study, request: PlotRequest): Plot {
 
 const placeOf = (panel: string, line: string, step: number) => JSON.stringify([panel, line, step]);
 
-function methodOfPlot({ series }: Plot): string {
-  return methodWords(series.method, { ratios: false, missedAlarms: series.metric === MISSED_ALARMS });
+function methodOfPlot(study: Study, metric: string): string {
+  return methodWords(methodOf(study), { ratios: false, missedAlarms: metric === MISSED_ALARMS });
 }
 
 /** The metric's title, with the statistic where the short title of the comparison table omits it. */
-function metricTitle({ column: { metric, title, unit } }: Plot): string {
+export function metricTitle({ metric, title, unit }: MetricColumn): string {
   const prefix = metric.startsWith("startup")
     ? "start-up "
     : metric.endsWith(".p50") && title !== metric
@@ -105,7 +109,7 @@ export function plotAnswer(plot: Plot): Answer {
     cellOf(byPlace.get(placeOf(panel, line, step)), column.perBase);
   const table: Table = {
     id: plotName(plot),
-    caption: `Results for ${metricTitle(plot)}${x === undefined ? "" : ` by ${x.title}`}`,
+    caption: `Results for ${metricTitle(column)}${x === undefined ? "" : ` by ${x.title}`}`,
     columns: (x === undefined ? [column.title] : lines).map((title) => ({
       title,
       unit: column.unit,
@@ -128,7 +132,7 @@ export function plotAnswer(plot: Plot): Answer {
     facts: studyFacts(study),
     tables: [table],
     headline: [],
-    method: methodOfPlot(plot),
+    method: methodOfPlot(study, column.metric),
     sections: [],
     figures: [],
     warnings: plotWarnings(plot),
@@ -157,48 +161,55 @@ export function plotCsv({ study, series: { metric, method, points } }: Plot): Cs
 
 /** More do not fit on a page. Own choice. */
 const PANELS_MAX = 24;
-const LINES_MAX = 24;
+export const LINES_MAX = 24;
 
 /** The plot as a figure, without values that are infinite. @throws {PlotError} where it would be unreadable or empty */
 export function plotFigure(plot: Plot): Figure {
-  const { study, layout, column, points, panels, lines } = plot;
+  const { study, column, points, panels, lines } = plot;
   if (panels.length > PANELS_MAX || lines.length > LINES_MAX)
     throw new PlotError(
       `The figure would have ${panels.length} panels and ${lines.length} lines; at most ${PANELS_MAX} and ${LINES_MAX} fit. Choose other parameters for --by and --facet, or use --format csv.`,
     );
-  const words = new SettingWords(study);
-  const { x } = layout;
-  const positions = x && positionsOf(x.axis, x.path);
-  const categories = x === undefined ? { title: "", steps: [""] } : words.axis(x.axis);
-  const readsX = ({ read }: PlacedPoint) => x === undefined || x.axis.paths.some((path) => path in read);
-  const marks = [...Map.groupBy(points, ({ panel, line }) => placeOf(panel, line, 0)).values()].flatMap((own) => {
-    const isConstant = !own.some(readsX);
-    return (isConstant ? own.slice(0, 1) : own).flatMap(({ panel, line, step, estimate }) => {
-      if (estimate === undefined || !Number.isFinite(estimate.mean)) return [];
-      const { mean, interval } = estimate;
-      const { perBase } = column;
-      return {
-        panel,
-        line,
-        x: isConstant ? null : (positions?.values[step] ?? categories.steps[step]),
-        mean: mean * perBase,
-        ...(interval && { low: interval.low * perBase, high: interval.high * perBase }),
-      };
-    });
+  const { x, places } = figurePlaces(plot);
+  const { perBase } = column;
+  const marks = places.flatMap(({ panel, line, x, estimate }) => {
+    if (estimate === undefined || !Number.isFinite(estimate.mean)) return [];
+    const { mean, interval } = estimate;
+    const ends = interval && { low: interval.low * perBase, high: interval.high * perBase };
+    return { panel, line, x, mean: mean * perBase, ...ends };
   });
   if (marks.length === 0) throw new PlotError(`All values of ${column.metric} are infinite: use --format table.`);
   const hasGaps = points.some(({ estimate }) => !Number.isFinite(estimate?.mean));
-  const seeds = study.seeds.length === 1 ? "" : `${study.seeds.length} seeds, 95 % intervals. `;
+  const note = `${figureNote(study, column.metric)}${hasGaps ? " Infinite and undefined values are not drawn." : ""}`;
+  return { x, yTitle: metricTitle(column), panels, lines, marks, note };
+}
+
+/** The number of seeds and the method of the intervals. */
+export function figureNote(study: Study, metric: string): string {
+  const bound = study.arms.some(({ worlds }) => worlds.includes(undefined)) ? "Up to " : "";
+  const seeds = study.seeds.length === 1 ? "" : `${bound}${study.seeds.length} seeds, 95 % intervals. `;
+  return seeds + methodOfPlot(study, metric);
+}
+
+/** The x axis, and each point's position on it: `null` for a line that does not depend on x, which has one point. */
+export function figurePlaces({ study, layout: { x }, points }: Plot): {
+  readonly x: Figure["x"];
+  readonly places: readonly (PlacedPoint & Pick<FigureMark, "x">)[];
+} {
+  const words = new SettingWords(study);
+  const positions = x && positionsOf(x.axis, x.path);
+  const categories = x === undefined ? { title: "", steps: [""] } : words.axis(x.axis);
+  const readsX = ({ read }: PlacedPoint) => x === undefined || x.axis.paths.some((path) => path in read);
+  const steps = positions?.values ?? categories.steps;
   return {
     x:
       x === undefined || positions === undefined
         ? { title: categories.title, categories: categories.steps }
         : { title: columnTitle({ title: words.name(x.path), unit: positions.unit }), values: positions.values },
-    yTitle: metricTitle(plot),
-    panels,
-    lines,
-    marks,
-    note: `${seeds}${methodOfPlot(plot)}${hasGaps ? " Infinite and undefined values are not drawn." : ""}`,
+    places: [...Map.groupBy(points, ({ panel, line }) => placeOf(panel, line, 0)).values()].flatMap(
+      (own): (PlacedPoint & Pick<FigureMark, "x">)[] =>
+        own.some(readsX) ? own.map((point) => ({ ...point, x: steps[point.step] })) : [{ ...own[0], x: null }],
+    ),
   };
 }
 

@@ -7,6 +7,7 @@ import { type WordedVerdict, worded } from "../../../reports/verdict/worded.ts";
 import type { FaultsTold } from "../../experiment/common-faults/told.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { pageAnswer, sweepAnswer } from "../../features/compare/sweep-answer.ts";
+import { explorerOf } from "../../features/plot/explorer.ts";
 import { compareStudy, type StudyComparison } from "../../study/comparison.ts";
 import { answerOf } from "../../verdict/answer.ts";
 import type { Answer } from "../../verdict/claim.ts";
@@ -15,6 +16,7 @@ import type { SilenceMap } from "../../verdict/silence-map.ts";
 import { type Verdict, verdictOfStudy } from "../../verdict/verdict.ts";
 import { adviceIn } from "../advise/kept-advice.ts";
 import { faultsIn } from "./kept-faults.ts";
+import { runCommandsIn } from "./run-commands.ts";
 
 /** What became of a study. */
 export interface Told {
@@ -55,9 +57,11 @@ export function toldOf(folder: string, whole: Study): Told {
   const { study, advice } = adviceIn(folder, whole);
   const verdict = verdictOfStudy(whole, { isSpent: true });
   const view = viewOf(study, verdict, advice);
-  const answer = sweepAnswer(study, verdict, view);
+  const runs = runCommandsIn(folder);
+  const answer = sweepAnswer(study, verdict, view, runs);
+  const explorer = explorerOf(study, runs);
   const top = advice === undefined && { comparison: pageAnswer(answer) };
-  return { verdict, answer, view: { ...view, ...top, broken: faultsIn(folder, view) ?? view.broken } };
+  return { verdict, answer, view: { ...view, ...top, explorer, broken: faultsIn(folder, view) ?? view.broken } };
 }
 
 /** All that is known, as plain data. @param study with all of its results */

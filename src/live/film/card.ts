@@ -43,7 +43,7 @@ const AWAITED = "being simulated …";
 const ROWS: readonly (readonly [name: string, of: (facts: NodeFacts, node: ShownNode) => string])[] = [
   ["It measured", ({ measured }) => said(measured)],
   ["Known of it", ({ believed }) => said(believed)],
-  ["Messages it sent or passed on", messagesOf],
+  ["Frames sent or forwarded", messagesOf],
   ["Battery", batteryOf],
   ["Energy went into", ({ energyJ, isSimulated }) => (isSimulated ? spent(energyJ) : AWAITED)],
 ];

@@ -5,6 +5,7 @@ import type { Recording } from "./recording.ts";
 import { count, energy } from "./words.ts";
 
 export interface Counts {
+  /** Frames on every hop, without acknowledgements; not the messages that `run` counts at their origin. */
   readonly sent: number;
   /** Tokens of language models. */
   readonly written: number;
@@ -35,7 +36,7 @@ interface Row {
 }
 
 const SENT: Row = {
-  title: "Messages sent",
+  title: "Frames sent (no ACKs)",
   text: ({ sent }) => count(sent),
   share: ({ sent }, largest) => sent / largest.sent,
 };

@@ -50,7 +50,7 @@ function quiet({ writes }: SiteShown, shown: readonly Shown[], atUs: number): st
     return `${clock(atUs)}: tokens written: ${written.join(", ")}.`;
   }
   const sent = shown.map(({ label, recording }) => `${label} ${count(recording.sentAt(atUs))}`);
-  return `${clock(atUs)}: no alarm. Messages sent: ${sent.join(", ")}.`;
+  return `${clock(atUs)}: no alarm. Frames sent: ${sent.join(", ")}.`;
 }
 
 /** What had become of an alarm by an instant: "missed", "heard after 3 s"; `undefined`: that was not decided. */

@@ -39,7 +39,7 @@ describe("a film says", () => {
       { protocol: "silent", label: "Resonance", recording: silent },
     ];
     const at = (s: number) => sentenceAt(site, shown, s * 1e6, 5e6);
-    expect(at(30)).toBe("00:30: no alarm. Messages sent: MQTT 0, Resonance 0.");
+    expect(at(30)).toBe("00:30: no alarm. Frames sent: MQTT 0, Resonance 0.");
     expect(at(61)).toBe("01:00: node-3 is in alarm. MQTT: heard after 0.2 s. Resonance: not heard yet.");
     expect(at(82)).toBe("01:00: node-3 was in alarm. MQTT: heard after 0.2 s. Resonance: missed.");
     expect(at(90)).toMatch(/no alarm/);

@@ -6,9 +6,11 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { filesOf } from "../../../reports/study/page.ts";
 import { viewOf } from "../../../reports/study/view.ts";
+import { estimateOf } from "../../../src/study/quantity.ts";
 import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
 import { circumstancesOf, madeUp } from "../../support/made-studies.ts";
 import { chromiumPath, launch, reachAllCharts } from "../page/browser.ts";
+import { exploredView } from "./cases.ts";
 import { range, varied } from "./made-flip.ts";
 
 const study = madeUp({
@@ -26,7 +28,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
   let files: Awaited<ReturnType<typeof filesOf>>;
 
   beforeAll(async () => {
-    files = await filesOf(viewOf(study, verdictOfStudy(study)));
+    files = await filesOf(exploredView(study));
     const file = join(folder, "report.html");
     writeFileSync(file, files["report.html"]!);
     browser = await launch();
@@ -45,8 +47,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     await page.setViewportSize({ width, height: 900 });
     const overflow = "document.documentElement.scrollWidth - document.documentElement.clientWidth";
     expect(await page.evaluate<number>(overflow)).toBe(0);
-    const right = () =>
-      page.locator('[data-chart="trade-off"] svg').evaluate((svg) => svg.getBoundingClientRect().right);
+    const right = () => page.locator('[data-chart="map"] svg').evaluate((svg) => svg.getBoundingClientRect().right);
     await expect.poll(right).toBeLessThan(width);
     expect(complaints).toEqual([]);
   });
@@ -64,7 +65,6 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
 
   it("shows other circumstances and other axes", async () => {
     for (const [id, list] of [
-      ["trade-off", "site"],
       ["map", "pair"],
       ["map", "at1"],
     ] as const) {
@@ -73,6 +73,43 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
       await page.locator(`[data-chart="${id}"] select[name="${list}"]`).selectOption({ index: 1 });
       await expect.poll(drawn).not.toBe(before);
     }
+    expect(complaints).toEqual([]);
+  });
+
+  it("draws the chosen metric, axis, panels and scale, and gives the commands of a point", async () => {
+    const card = page.locator('[data-view="lines"]');
+    const controls = page.locator("form[name=explorer]");
+    await controls.locator("[name=metric]").selectOption({ label: "messages" });
+    await controls.locator("[name=by]").selectOption({ label: "threshold" });
+    await card.locator("[name=variant]").selectOption({ label: "number of nodes" });
+    const points = card.locator(".mark-symbol path");
+    // Vega keeps each mark's data and position on its element.
+    const drawn = () =>
+      points.evaluateAll((all) =>
+        all
+          .map((one) => (one as unknown as { __data__: { y: number; datum: { arm?: number; mean: number } } }).__data__)
+          .flatMap(({ y, datum: { arm, mean } }) => (arm === undefined ? [] : [{ y, arm, mean }])),
+      );
+    const linear = await drawn();
+    expect(linear.length).toBeGreaterThan(0);
+    for (const { arm, mean } of linear)
+      expect(mean / estimateOf(study.arms[arm], "transmissions", "student")!.mean).toBeCloseTo(1, 3);
+
+    await controls.locator("[name=log]").check();
+    const sorted = (await drawn()).toSorted((a, b) => a.mean - b.mean);
+    const [least, most] = [sorted[0], sorted.at(-1)!];
+    for (const { y, mean } of sorted)
+      expect((y - least.y) / (most.y - least.y)).toBeCloseTo(
+        Math.log(mean / least.mean) / Math.log(most.mean / least.mean),
+        3,
+      );
+
+    await points.last().dispatchEvent("click");
+    const cell = (await drawn()).at(-1)!.arm;
+    const commands = (await card.locator(".runs pre").textContent())!.split("\n").map((one) => one.split("  #")[0]);
+    expect(commands).toEqual(study.seeds.map((seed) => `npx resonance run ${folder}/ --cell ${cell} --seed ${seed}`));
+    for (const kind of ["heat", "trade-off", "cdf"])
+      expect(await page.locator(`[data-view="${kind}"] .plot svg`).isVisible()).toBe(true);
     expect(complaints).toEqual([]);
   });
 

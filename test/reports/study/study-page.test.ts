@@ -10,7 +10,7 @@ import type { Study } from "../../../src/experiment/sweep/study.ts";
 import { verdictOfStudy } from "../../../src/verdict/verdict.ts";
 import { madeUp } from "../../support/made-studies.ts";
 import { axisOf, studyByRuns } from "../../support/studies.ts";
-import { CASES, LARGE, ODD_NAME } from "./cases.ts";
+import { CASES, exploredView, LARGE, ODD_NAME } from "./cases.ts";
 
 const pageOf = async (study: Study) => String((await filesOf(viewOf(study, verdictOfStudy(study))))["report.html"]);
 /** The page without what its scripts hold. */
@@ -34,7 +34,7 @@ function unbalanced(markup: string): readonly string[] {
 
 describe("the page of a study", () => {
   it.each(Object.entries(CASES))("copes with %s", async (_, study) => {
-    const view = viewOf(study, verdictOfStudy(study));
+    const view = exploredView(study);
     const said: string[] = [];
     const pictures: PageChart[] = [];
     for (const { chart } of view.charts) {
@@ -95,9 +95,8 @@ describe("the page of a study", () => {
 
   it("stays small with very many settings, and says what it leaves out", async () => {
     expect(LARGE.arms.length).toBeGreaterThan(1900);
-    const page = await pageOf(LARGE);
-    expect(page.length).toBeLessThan(1_500_000);
-    expect(markupOf(page)).toMatch(/[\d,]+ settings that do worse are not drawn; they are in the data\./);
+    const page = String((await filesOf(exploredView(LARGE)))["report.html"]);
+    expect(page.length).toBeLessThan(2_500_000);
     expect(markupOf(page)).toMatch(/The first 200 of 1,950/);
   });
 });
@@ -107,7 +106,7 @@ describe("the data of a study", () => {
 
   it("is the same in the page and beside it, and matches the study", async () => {
     const study = CASES["several settings"]!;
-    const files = await filesOf(viewOf(study, verdictOfStudy(study)));
+    const files = await filesOf(exploredView(study));
     expect(Object.keys(files)).toEqual(["data/settings.csv", "charts/trade-off.svg", "report.html"]);
     const address = /href="data:text\/csv;charset=utf-8,([^"]*)" download="settings.csv"/.exec(
       fileIn(files, "report.html"),

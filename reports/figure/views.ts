@@ -1,0 +1,105 @@
+/** Further figures in the frame of spec.ts: a heat map, latency CDFs, and cost against missed alarms. */
+import type { TopLevelSpec } from "vega-lite";
+import { categoricalAxis, FONT_SIZE, type Frame, framedSpec, POINT, panelWidth, stylesOf, valueAxis } from "./spec.ts";
+
+type Framed = Pick<Frame, "panels" | "marks" | "note">;
+type Lined = Framed & { readonly lines: readonly string[]; readonly xTitle: string };
+
+interface Steps {
+  readonly title: string;
+  readonly steps: readonly string[];
+}
+
+/** Cells have room for their numbers up to this many columns and rows. */
+const LABELLED_MAX = { x: 5, y: 10 };
+
+/** Marks have `x`, `y` and `mean`. Viridis is monotonic in lightness, so it survives greyscale. */
+export function heatMapSpec(frame: Framed, x: Steps, y: Steps, title: string): TopLevelSpec {
+  const across = categoricalAxis(x.title, x.steps, panelWidth(frame.panels));
+  const position = {
+    x: { ...across, scale: { domain: x.steps }, axis: { ...across.axis, labelOverlap: "greedy" } },
+    y: { field: "y", type: "nominal", title: y.title, scale: { domain: y.steps.toReversed() } },
+  };
+  const legend = { orient: "top", gradientLength: 180, gradientThickness: 7, format: ",.4~r", offset: 6 };
+  const fill = { field: "mean", type: "quantitative", title, scale: { scheme: "viridis", zero: false }, legend };
+  const numbers = {
+    mark: {
+      type: "text",
+      fontSize: FONT_SIZE - 2,
+      color: { expr: "luminance(scale('fill', datum.mean)) > 0.25 ? 'black' : 'white'" },
+    },
+    encoding: { ...position, text: { field: "mean", format: ",.3~r" } },
+  };
+  const hasRoom = x.steps.length <= LABELLED_MAX.x && y.steps.length <= LABELLED_MAX.y;
+  const layer = [{ mark: "rect", encoding: { ...position, fill } }, ...(hasRoom ? [numbers] : [])];
+  return framedSpec({ ...frame, entries: [], layer });
+}
+
+/** Marks have a latency as `mean`, and the percentage of deliveries up to it as `y`. */
+export function cdfSpec({ lines, xTitle, ...frame }: Lined, isLog: boolean): TopLevelSpec {
+  const { color, strokeDash, shape } = stylesOf(lines);
+  const x = valueAxis("mean", xTitle, isLog);
+  const position = {
+    x: { ...x, axis: { ...x.axis, grid: false } },
+    y: valueAxis("y", "deliveries (cumulative %)"),
+    color,
+  };
+  const layer = [
+    { mark: "line", encoding: { ...position, strokeDash, order: { field: "y" } } },
+    { mark: POINT, encoding: { ...position, shape } },
+  ];
+  return framedSpec({ ...frame, entries: lines.map((line) => ({ line, hasShape: true, hasDash: true })), layer });
+}
+
+const EXTENTS = {
+  joinaggregate: [
+    { op: "max", field: "x", as: "right" },
+    { op: "min", field: "mean", as: "bottom" },
+    { op: "max", field: "mean", as: "top" },
+  ],
+};
+
+const ALONG_LINE = { groupby: ["line"], sort: [{ field: "arm" }] };
+
+/** Marks stay where they are. Neighbours on a line that are closer than a label's size share one: "0.05–0.2". */
+const MERGED_LABELS = [
+  { window: ["x", "mean"].map((field) => ({ op: "lag", field, as: `${field}Before` })), ...ALONG_LINE },
+  {
+    calculate:
+      "abs(datum.x - datum.xBefore) > 0.2 * datum.right || abs(datum.mean - datum.meanBefore) > 0.08 * (datum.top - datum.bottom) ? 1 : 0",
+    as: "isApart",
+  },
+  { window: [{ op: "sum", field: "isApart", as: "cluster" }], ...ALONG_LINE },
+  { joinaggregate: ["argmin", "argmax"].map((op) => ({ op, field: "arm", as: op })), groupby: ["line", "cluster"] },
+  { filter: "datum.arm === datum.argmin.arm" },
+  { calculate: "datum.arm === datum.argmax.arm ? datum.y : datum.y + '–' + datum.argmax.y", as: "label" },
+];
+
+/**
+ * Marks have the cost as `mean`, `low` and `high`, missed alarms as `x`, `xLow` and `xHigh`, and their settings as `y`.
+ * @param joined the lines whose marks are connected, in the order of `arm`
+ */
+export function tradeOffSpec({ lines, xTitle, ...frame }: Lined, yTitle: string, joined: readonly string[]) {
+  const { color, strokeDash, shape } = stylesOf(lines);
+  const x = (field: string) => valueAxis(field, xTitle);
+  const y = (field: string) => valueAxis(field, yTitle);
+  const position = { x: x("x"), y: y("mean"), color };
+  const bar = { type: "rule", strokeWidth: 0.7 };
+  const layer = [
+    { mark: bar, encoding: { ...position, x: x("xLow"), x2: { field: "xHigh" } } },
+    { mark: bar, encoding: { ...position, y: y("low"), y2: { field: "high" } } },
+    {
+      transform: [{ filter: { field: "line", oneOf: joined } }],
+      mark: "line",
+      encoding: { ...position, strokeDash, order: { field: "arm" } },
+    },
+    { mark: POINT, encoding: { ...position, shape } },
+    {
+      transform: MERGED_LABELS,
+      mark: { type: "text", align: "left", dx: 3, dy: -6, fontSize: FONT_SIZE - 2 },
+      encoding: { ...position, text: { field: "label" } },
+    },
+  ];
+  const entries = lines.map((line) => ({ line, hasShape: true, hasDash: joined.includes(line) }));
+  return framedSpec({ ...frame, entries, layer, transform: [EXTENTS] });
+}

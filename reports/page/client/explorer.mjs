@@ -1,0 +1,168 @@
+/** The explorer of a sweep's page: fills its layouts with the chosen metric. A plain script, started by client.mjs. */
+// @ts-check
+
+/**
+ * @typedef {import("../../study/explorer.ts").ExplorerMetric} Metric
+ * @typedef {import("../../study/explorer.ts").ExplorerView} Layout
+ * @typedef {{ arm: number, [field: string]: any }} Mark
+ */
+
+/**
+ * @param {object} page
+ * @param {typeof import("vega") & { expressionInterpreter: unknown }} page.vega
+ * @param {(handler: null, event: Event, item: null, value: unknown) => void} page.showTip
+ * @param {(blob: Blob | null, name: string) => void} page.download
+ * @param {(name: string, text: string) => HTMLElement} page.element
+ */
+function startExplorer({ vega, showTip, download, element }) {
+  const controls = document.forms.namedItem("explorer");
+  if (controls === null) return;
+  /** @type {import("../../study/explorer.ts").Explorer & { placeholder: string, dataName: string, panelsShown: number }} */
+  const data = JSON.parse(document.getElementById("explorer-data")?.textContent ?? "");
+  /** Figures are laid out in points, for paper; a screen shows them larger. */
+  const ZOOM = 1.7;
+  const metricAt = (/** @type {string} */ path) => data.metrics.find((one) => one.path === path);
+  const missed = metricAt("missedAlarms");
+
+  /** Gives a list its options, keeps its choice if that is among them, and returns it. @param {HTMLSelectElement} list @param {string[]} options */
+  function offer(list, options) {
+    const chosen = Math.max(0, options.indexOf(list.value));
+    list.replaceChildren(...options.map((text) => new Option(text, text)));
+    list.selectedIndex = chosen;
+    /** @type {HTMLElement} */ (list.parentElement).hidden = options.length < 2;
+    return chosen;
+  }
+
+  /** @param {Layout} layout @param {Metric} metric @param {number} page @returns {Mark[]} */
+  function marksOf({ kind, places, panels, lines }, metric, page) {
+    return places.flatMap(([arm, rank, line, x, y]) => {
+      if (Math.floor(rank / data.panelsShown) !== page) return [];
+      const place = { arm, rank, panel: panels[rank], line: lines[line], x, y };
+      const valuesOf = (/** @type {Metric} */ of, factor = 1) => {
+        const [mean, low, high] = of.estimates[arm].map((value) => value * factor);
+        return { ...place, mean, low, high, metric: of.path };
+      };
+      if (kind === "cdf") {
+        return data.quantiles.map(([path, percent]) => {
+          const quantile = /** @type {Metric} */ (metricAt(path));
+          return { ...valuesOf(quantile, metric.perBase / quantile.perBase), y: percent };
+        });
+      }
+      if (kind !== "trade-off") return /** @type {Mark[]} */ ([valuesOf(metric)]);
+      const [share, xLow, xHigh] = missed?.estimates[arm] ?? [];
+      return [{ ...valuesOf(metric), x: share, xLow, xHigh }];
+    });
+  }
+
+  /** The layout's specification with the metric's title, scale and values. @param {Layout} layout @param {Metric} metric @param {Mark[]} marks @param {boolean} isLog */
+  function specOf({ spec, kind }, metric, marks, isLog) {
+    const scale = kind === "heat" ? /^fill$/ : /(^|_)y$/;
+    return JSON.parse(JSON.stringify(spec), (_, value) => {
+      if (value === data.placeholder) return isLog ? `${metric.title}, log scale` : metric.title;
+      if (value?.name === data.dataName) return { ...value, values: marks };
+      return isLog && value?.type === "linear" && scale.test(value.name) ? { ...value, type: "log" } : value;
+    });
+  }
+
+  /** @param {Metric} metric @param {number} arm */
+  function estimateText({ estimates }, arm) {
+    const [mean, low, high] = estimates[arm];
+    return low === undefined ? `${mean ?? "not defined"}` : `${mean} [${low}, ${high}]`;
+  }
+
+  /** A command for each run of a mark, with the run's value where the page holds it. @param {Mark} mark */
+  function runsOf({ arm, metric }) {
+    const { label, cell, gaps } = data.arms[arm];
+    if (cell === undefined) return [];
+    const { title, bySeed } = /** @type {Metric} */ (metricAt(metric));
+    const folder = document.querySelector(".explorer [data-file]")?.textContent;
+    const commands = data.seeds.flatMap((seed, i) => {
+      const value = bySeed?.[arm][i] ?? null;
+      const comment = value === null ? "" : `  # ${value}`;
+      return gaps.includes(i) ? [] : [`npx resonance run ${folder} --cell ${cell} --seed ${seed}${comment}`];
+    });
+    const list = element("pre", commands.join("\n"));
+    list.tabIndex = 0;
+    return [element("p", `Runs of ${label}${bySeed === undefined ? "" : `, each with its ${title}`}:`), list];
+  }
+
+  /** @param {HTMLElement} card @param {HTMLFormElement} shared */
+  function setUp(card, shared) {
+    const kind = card.dataset.view;
+    const own = /** @type {HTMLFormElement} */ (card.querySelector("form"));
+    const [plot, caption, runs] = [".plot", "figcaption", ".runs"].map(
+      (selector) => /** @type {HTMLElement} */ (card.querySelector(selector)),
+    );
+    const chooser = kind === "trade-off" ? own : shared;
+    /** @type {import("vega").View | undefined} */
+    let view;
+    let name = "";
+
+    async function draw() {
+      const by = data.axes[shared.by?.selectedIndex]?.path;
+      const layouts = data.views.filter((one) => one.kind === kind && (one.by ?? by) === by);
+      const variants = layouts.map(({ variant }) => variant);
+      const layout = layouts[offer(own.variant, variants)];
+      card.hidden = layout === undefined;
+      if (layout === undefined) return;
+      const [count, shown] = [layout.panels.length, data.panelsShown];
+      const pages = Array.from(
+        { length: Math.ceil(count / shown) },
+        (_, i) => `panels ${i * shown + 1} to ${Math.min(count, (i + 1) * shown)} of ${count}`,
+      );
+      const isCdf = kind === "cdf";
+      const metric = /** @type {Metric} */ (
+        isCdf ? metricAt(data.quantiles[0][0]) : data.metrics[chooser.metric.selectedIndex]
+      );
+      const isLog = !isCdf && chooser.log.checked;
+      const all = marksOf(layout, metric, offer(own.page, pages));
+      const known = all.filter(({ mean }) => mean !== undefined);
+      const fits = (/** @type {number | undefined} */ value) => !isLog || value === undefined || value > 0;
+      const marks = known
+        .filter(({ mean }) => fits(mean))
+        .map((mark) => (fits(mark.low) ? mark : { ...mark, low: undefined, high: undefined }));
+      const isCut = known.some(({ mean, low }) => !fits(mean) || !fits(low));
+      caption.textContent = [
+        known.length < all.length ? "Infinite and undefined values are not drawn. " : "",
+        isCut ? "Values and intervals that reach zero are not drawn on a log scale." : "",
+      ].join("");
+      runs.replaceChildren();
+      name = `${kind}-${metric.path}`;
+      view?.finalize();
+      const runtime = vega.parse(specOf(layout, metric, marks, isLog), undefined, { ast: true });
+      view = new vega.View(
+        runtime,
+        /** @type {any} */ ({ renderer: "svg", expr: vega.expressionInterpreter, container: plot }),
+      );
+      // A line or a band stands for several arms.
+      const markOf = (/** @type {any} */ item) =>
+        item?.datum?.arm === undefined || ["line", "area"].includes(item.mark.marktype) ? undefined : item.datum;
+      view.addEventListener("click", (_, item) => markOf(item) && runs.replaceChildren(...runsOf(markOf(item))));
+      view.addEventListener("pointermove", (event, item) => {
+        const mark = markOf(item);
+        const values = [metricAt(mark?.metric), kind === "trade-off" ? missed : undefined].flatMap((one) =>
+          mark && one ? [[one.title, estimateText(one, mark.arm)]] : [],
+        );
+        showTip(null, event, null, mark && Object.fromEntries([["protocol", data.arms[mark.arm].label], ...values]));
+      });
+      await view.runAsync();
+      const svg = plot.querySelector("svg");
+      const width = Number(svg?.getAttribute("width"));
+      if (svg !== null) Object.assign(svg.style, { width: `${ZOOM * width}px`, minWidth: `${width}px` });
+    }
+
+    own.addEventListener("change", draw);
+    if (kind === "lines" || kind === "heat") shared.addEventListener("change", draw);
+    plot.addEventListener("pointerleave", (event) => showTip(null, event, null, null));
+    card.querySelector(".save")?.addEventListener("click", async ({ target }) => {
+      if (!(target instanceof HTMLButtonElement) || view === undefined) return;
+      if (target.value === "svg") download(new Blob([await view.toSVG()], { type: "image/svg+xml" }), `${name}.svg`);
+      else (await view.toCanvas(4)).toBlob((blob) => download(blob, `${name}.png`));
+    });
+    draw();
+  }
+
+  for (const card of document.querySelectorAll("[data-view]")) setUp(/** @type {HTMLElement} */ (card), controls);
+}
+
+Object.assign(globalThis, { startExplorer });

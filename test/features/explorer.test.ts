@@ -1,0 +1,88 @@
+/** The explorer's data, and the way from a result to its run. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { plotFigure, plotOf } from "../../src/features/plot/plot.ts";
+import { outliersOf } from "../../src/features/plot/runs.ts";
+import { runCommandsIn } from "../../src/library/sweep/run-commands.ts";
+import { readCell } from "../../src/library/sweep/stored-cell.ts";
+import { sweep } from "../../src/library/sweep.ts";
+import { exploredView, LARGE } from "../reports/study/cases.ts";
+import { circumstancesOf, madeUp } from "../support/made-studies.ts";
+import { studyOf } from "../verdict/made-study.ts";
+
+describe("the explorer", () => {
+  const study = madeUp({ thresholds: [0.1, 0.2, 0.3], circumstances: circumstancesOf({ "nodes.count": 2 }) });
+  const { views, metrics, arms } = exploredView(study).explorer!;
+
+  it("begins with the marks of `report --metric`", () => {
+    const { places, panels, lines } = views[0];
+    const { estimates } = metrics.find(({ path }) => path === "energyJ")!;
+    const { marks } = plotFigure(plotOf(study, { metric: "energyJ", facets: [] }));
+    const shown = places.map(([arm, panel, line, x]) => [panels[panel], lines[line], x, ...estimates[arm]]);
+    const rounded = (value?: number) => Number(value!.toPrecision(5));
+    expect(shown).toEqual(
+      marks.map((one) => [one.panel, one.line, one.x, ...[one.mean, one.low, one.high].map(rounded)]),
+    );
+  });
+
+  it("places every arm in every view", () => {
+    expect(new Set(views.map(({ kind }) => kind)).size).toBe(4);
+    for (const { places } of views) expect(new Set(places.map(([arm]) => arm))).toEqual(new Set(arms.keys()));
+  });
+
+  it("has every mark inside its own interval", () => {
+    const missed = metrics.find(({ path }) => path === "missedAlarms")!;
+    expect(missed.estimates.some(([mean, low, high]) => low < mean && mean < high)).toBe(true);
+    const outside = metrics
+      .flatMap(({ estimates }) => estimates)
+      .filter(([mean, low, high]) => mean < low || mean > high);
+    expect(outside).toEqual([]);
+  });
+
+  it("keeps the main views of a large sweep, and records that it left out others", () => {
+    const large = exploredView(LARGE).explorer!;
+    expect(large.views.slice(0, 3).map(({ kind }) => kind)).toEqual(["lines", "trade-off", "cdf"]);
+    expect([large.isReduced, exploredView(study).explorer!.isReduced]).toEqual([true, false]);
+  });
+});
+
+describe("outliers", () => {
+  const withFifth = (fifth: number) =>
+    studyOf([{ protocol: "mqtt", energyJ: 1, world: (seed) => ({ transmissions: seed === 4 ? fifth : 1000 }) }], 8);
+
+  it("are runs far from the other seeds", () => {
+    const study = withFifth(3000);
+    expect(outliersOf(study, ["transmissions"])).toMatchObject([{ seed: study.seeds[4], ratio: 3 }]);
+  });
+
+  it("are not small differences between seeds that agree", () => {
+    expect(outliersOf(withFifth(1010), ["transmissions"])).toEqual([]);
+  });
+});
+
+it("names the cell that repeats an arm, also after an excluded combination", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "resonance-explorer-"));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const [file, out] = [join(folder, "scenario.yaml"), join(folder, "out")];
+  writeFileSync(
+    file,
+    `duration: 1 min
+nodes: { count: 3, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 20 m, columns: 3 } }
+radio: { kind: ieee802154, listening: always-on }
+sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 10 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }
+protocols: { mqtt: { qos: 0 } }
+sweep:
+  nodes.count: [3, 4, 5]
+  except: [nodes.count > 3 and nodes.count < 5]
+`,
+  );
+  const { study } = await sweep(file, { out, workers: 1 });
+  const { cells } = runCommandsIn(out);
+  const repeated = study.arms.map(({ id }) => readCell(out, String(cells.get(id)), study.seeds[0]));
+  expect((await Promise.all(repeated)).map(({ request }) => request.set)).toEqual([
+    ["nodes.count=3"],
+    ["nodes.count=5"],
+  ]);
+});

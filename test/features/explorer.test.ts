@@ -13,7 +13,7 @@ import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { studyOf } from "../verdict/made-study.ts";
 
 describe("the explorer", () => {
-  const study = madeUp({ thresholds: [0.1, 0.2, 0.3], circumstances: circumstancesOf({ "nodes.count": 2 }) });
+  const study = madeUp({ thresholds: [0.1, 0.3], circumstances: circumstancesOf({ "nodes.count": 2 }) });
   const { views, metrics, arms } = exploredView(study).explorer!;
 
   it("begins with the marks of `report --metric`", () => {
@@ -68,7 +68,9 @@ it("names the cell that repeats an arm, also after an excluded combination", asy
   const [file, out] = [join(folder, "scenario.yaml"), join(folder, "out")];
   writeFileSync(
     file,
-    `duration: 1 min
+    `title: Three sizes
+seed: one
+duration: 1 min
 nodes: { count: 3, board: nrf52840, gateways: 1, placement: { kind: grid, spacing: 20 m, columns: 3 } }
 radio: { kind: ieee802154, listening: always-on }
 sensor: { kind: episodes, every: 10 s, baseline: 50 Hz, noise: 2 Hz, episode: { every: 10 min, lasts: 2 min, magnitude: [15 Hz, 30 Hz] } }

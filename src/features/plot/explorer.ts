@@ -12,7 +12,7 @@ import {
 } from "../../../reports/study/explorer.ts";
 import { SettingWords, writtenWords } from "../../../reports/study/settings.ts";
 import { METRIC_COLUMNS } from "../../experiment/metrics/columns.ts";
-import type { Study, SweptAxis } from "../../experiment/sweep/study.ts";
+import type { Parameters, Study, SweptAxis } from "../../experiment/sweep/study.ts";
 import { compareStudy, parametersOf } from "../../study/comparison.ts";
 import { methodOf } from "../../study/estimate.ts";
 import { estimateOf, MISSED_ALARMS, valuesOf } from "../../study/quantity.ts";
@@ -56,7 +56,9 @@ export function explorerOf(study: Study, { cells, quoted }: RunCommands): Explor
   const firstX = layoutOf(study.axes, { metric: ANY_METRIC, facets: [] }).x?.axis;
   const axes = study.axes.filter(({ steps }) => steps.length > 1);
   axes.sort((a, b) => Number(b === firstX) - Number(a === firstX));
-  const pairs = axes.flatMap((x) => axes.filter((y) => y !== x).map((y) => [x, y] as const));
+  const pairs = axes
+    .flatMap((x) => axes.filter((y) => y !== x).map((y) => [x, y] as const))
+    .filter((pair) => arms.some((arm) => pair.every((axis) => has(parametersOf(arm), axis))));
   // In the order of their importance: a large sweep gets the first ones only.
   const makers = [
     () => views.lines(axes.at(0)),
@@ -82,10 +84,10 @@ export function explorerOf(study: Study, { cells, quoted }: RunCommands): Explor
     first: { metric: metric.path, cost: cost.path },
     quantiles: QUANTILES,
     axes: axes
-      .map((axis) => ({ path: axis.paths[0], title: views.words.axis(axis).title }))
+      .map((axis) => ({ path: axis.paths[0], title: views.title(axis) }))
       .filter(({ path }) => made.some(({ by }) => by === path)),
     views: made,
-    isReduced: isEmpty || room < makers.length || metrics.length < paths.length,
+    isReduced: isEmpty || !fits(study) || room < makers.length || metrics.length < paths.length,
     tradeOff: tradeOff?.spec,
   };
 }
@@ -124,6 +126,20 @@ interface Placed {
   readonly y?: string;
 }
 
+/** Whether each protocol can be placed at every combination, also of parameters that it does not read. */
+function fits({ axes, arms }: Study): boolean {
+  const protocols = new Set(arms.map(({ protocol }) => protocol)).size;
+  return axes.reduce((product, { steps }) => product * steps.length, protocols) <= MAX.places / 3;
+}
+
+const has = (parameters: Parameters, { paths }: SweptAxis) => paths.some((path) => path in parameters);
+
+/** The arms that read a parameter, with the axes that they read. */
+function narrowed(study: Study, x: SweptAxis): Study {
+  const arms = study.arms.filter((arm) => has(parametersOf(arm), x));
+  return { ...study, arms, axes: study.axes.filter((axis) => arms.some((arm) => has(parametersOf(arm), axis))) };
+}
+
 /** Makes the layouts of a study. */
 class Views {
   readonly names: ArmNames;
@@ -136,14 +152,30 @@ class Views {
     this.#study = study;
     this.names = new ArmNames(study);
     this.words = new SettingWords(study);
-    this.points = seriesOf(study, ANY_METRIC).points;
+    this.points = fits(study)
+      ? seriesOf(study, ANY_METRIC).points
+      : study.arms.map((arm) => ({
+          ...arm,
+          parameters: parametersOf(arm),
+          read: parametersOf(arm),
+          estimate: undefined,
+        }));
     this.#arms = new Map(study.arms.map((arm, i) => [this.#key({ ...arm, read: parametersOf(arm) }), i]));
   }
 
-  /** The figure of `resonance report --by x --facet facet`; `undefined` where the facet leaves too many lines. */
+  /** The path where several protocols have a parameter of the same name. */
+  title(axis: SweptAxis): string {
+    const { title } = this.words.axis(axis);
+    return this.#study.axes.some((one) => one !== axis && this.words.axis(one).title === title) ? axis.paths[0] : title;
+  }
+
+  /** The figure of `resonance report --by x --facet facet`; `undefined` where it has too many points or lines. */
   lines(x: SweptAxis | undefined, facet?: SweptAxis): ExplorerView | undefined {
     const by = x?.paths[0];
-    const plot = plotOf(this.#study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
+    const study = x === undefined || fits(this.#study) ? this.#study : narrowed(this.#study, x);
+    const isDrawn = study.axes.includes(facet ?? x!) && study.arms.some(({ worlds }) => worlds.some(Boolean));
+    if (x !== undefined && !(isDrawn && fits(study))) return undefined;
+    const plot = plotOf(study, { metric: ANY_METRIC, by, facets: facet?.paths.slice(0, 1) ?? [] });
     if (facet !== undefined && plot.lines.length > LINES_MAX) return undefined;
     const { x: axis, places } = figurePlaces(plot);
     const layout = this.#layout(places.map((point) => ({ ...point, point })));
@@ -156,7 +188,7 @@ class Views {
       ...layout,
       kind: "lines",
       by,
-      variant: facet === undefined ? "all other parameters" : this.words.axis(facet).title,
+      variant: facet === undefined ? "all other parameters" : this.title(facet),
       spec: figureSpec({ ...layout, x: axis, yTitle: METRIC_TITLE, marks, note }),
     };
   }
@@ -166,18 +198,20 @@ class Views {
     const step = ({ parameters }: SeriesPoint, { paths }: SweptAxis) =>
       paths.map((path) => writtenWords(parameters[path])).join(" / ");
     const layout = this.#layout(
-      this.points.map((point) => ({
-        point,
-        panel: this.names.label({ protocol: point.protocol, settings: only(point.read, rest) }),
-        line: "",
-        x: step(point, x),
-        y: step(point, y),
-      })),
+      this.points
+        .filter(({ parameters }) => has(parameters, x) && has(parameters, y))
+        .map((point) => ({
+          point,
+          panel: this.names.label({ protocol: point.protocol, settings: only(point.read, rest) }),
+          line: "",
+          x: step(point, x),
+          y: step(point, y),
+        })),
     );
     const [across, up] = [this.words.axis(x), this.words.axis(y)];
     const frame = { ...layout, marks: [], note: "Means over seeds; missed alarms are pooled." };
     const spec = heatMapSpec(frame, across, up, METRIC_TITLE);
-    return { ...layout, kind: "heat", by: x.paths[0], variant: up.title, spec };
+    return { ...layout, kind: "heat", by: x.paths[0], variant: this.title(y), spec };
   }
 
   /** @param quantiles `undefined` is returned unless all are there */
@@ -204,11 +238,14 @@ class Views {
       axes.filter(({ isChoice }) => !isChoice),
       ({ read }) => Object.values(only(read, tuned)).map(writtenWords).join(" / "),
     );
-    const tunedIn = (arm: number) => tuned.filter(({ paths }) => paths.some((path) => path in arms[arm].choices));
+    const tunedIn = (arm: number) => tuned.filter((axis) => has(arms[arm].choices, axis));
     const joined = [
       ...new Set(layout.places.flatMap(([arm, , line]) => (tunedIn(arm).length === 1 ? layout.lines[line] : []))),
     ];
-    const labels = tuned.length === 0 ? "" : `Labels: ${tuned.map((axis) => this.words.axis(axis).title).join(", ")}. `;
+    const labels =
+      tuned.length === 0
+        ? ""
+        : `Labels: ${[...new Set(tuned.map((axis) => this.words.axis(axis).title))].join(", ")}. `;
     const frame = { ...layout, xTitle: missed.title, note: labels + figureNote(this.#study, MISSED_ALARMS) };
     const marks = layout.places.flatMap(([arm, panel, line, , y]) => {
       const [[mean, low, high], [x, xLow, xHigh]] = [cost.estimates[arm], missed.estimates[arm]];

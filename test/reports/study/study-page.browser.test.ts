@@ -28,7 +28,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
   let files: Awaited<ReturnType<typeof filesOf>>;
 
   beforeAll(async () => {
-    files = await filesOf(exploredView(study));
+    files = await filesOf(viewOf(study, verdictOfStudy(study)));
     const file = join(folder, "report.html");
     writeFileSync(file, files["report.html"]!);
     browser = await launch();
@@ -53,7 +53,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
   });
 
   it("saves the data of each picture", async () => {
-    for (const name of ["settings.csv", "circumstances.csv"]) {
+    for (const name of ["circumstances.csv"]) {
       const [download] = await Promise.all([
         page.waitForEvent("download"),
         page.locator(`a[download="${name}"]`).click(),
@@ -77,6 +77,11 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
   });
 
   it("draws the chosen metric, axis, panels and scale, and gives the commands of a point", async () => {
+    const circumstances = circumstancesOf({ "nodes.count": 3, "radio.txPower": 2 });
+    const study = madeUp({ protocols: [["resonance", "resonance"]], thresholds: [0.1, 0.2, 0.3], circumstances });
+    const file = join(folder, "explorer.html");
+    writeFileSync(file, (await filesOf(exploredView(study)))["report.html"]!);
+    await page.goto(pathToFileURL(file).href);
     const card = page.locator('[data-view="lines"]');
     const controls = page.locator("form[name=explorer]");
     await controls.locator("[name=metric]").selectOption({ label: "messages" });
@@ -108,6 +113,9 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     const cell = (await drawn()).at(-1)!.arm;
     const commands = (await card.locator(".runs pre").textContent())!.split("\n").map((one) => one.split("  #")[0]);
     expect(commands).toEqual(study.seeds.map((seed) => `npx resonance run ${folder}/ --cell ${cell} --seed ${seed}`));
+    expect(await page.locator('.explorer a[download="settings.csv"]').isVisible()).toBe(true);
+    await page.setViewportSize({ width: 390, height: 900 });
+    expect(await page.evaluate<number>("document.documentElement.scrollWidth")).toBe(390);
     for (const kind of ["heat", "trade-off", "cdf"])
       expect(await page.locator(`[data-view="${kind}"] .plot svg`).isVisible()).toBe(true);
     expect(complaints).toEqual([]);

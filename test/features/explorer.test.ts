@@ -7,7 +7,7 @@ import { plotFigure, plotOf } from "../../src/features/plot/plot.ts";
 import { outliersOf } from "../../src/features/plot/runs.ts";
 import { runCommandsIn } from "../../src/library/sweep/run-commands.ts";
 import { readCell } from "../../src/library/sweep/stored-cell.ts";
-import { sweep } from "../../src/library/sweep.ts";
+import { swept } from "../../src/library/sweep/swept.ts";
 import { exploredView, LARGE } from "../reports/study/cases.ts";
 import { circumstancesOf, madeUp } from "../support/made-studies.ts";
 import { studyOf } from "../verdict/made-study.ts";
@@ -80,7 +80,10 @@ sweep:
   except: [nodes.count > 3 and nodes.count < 5]
 `,
   );
-  const { study } = await sweep(file, { out, workers: 1 });
+  const { study } = await swept({ file, seed: undefined, set: [], seeds: 1 }, out, {
+    workers: 1,
+    isUntilCertain: false,
+  });
   const { cells } = runCommandsIn(out);
   const repeated = study.arms.map(({ id }) => readCell(out, String(cells.get(id)), study.seeds[0]));
   expect((await Promise.all(repeated)).map(({ request }) => request.set)).toEqual([

@@ -84,7 +84,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     await page.goto(pathToFileURL(file).href);
     const card = page.locator('[data-view="lines"]');
     const controls = page.locator("form[name=explorer]");
-    await controls.locator("[name=metric]").selectOption({ label: "messages" });
+    await controls.locator("[name=metric]").selectOption({ label: "energy (J)" });
     await controls.locator("[name=by]").selectOption({ label: "threshold" });
     await card.locator("[name=variant]").selectOption({ label: "number of nodes" });
     const points = card.locator(".mark-symbol path");
@@ -98,7 +98,7 @@ describe.skipIf(!found)(`the page of a study in Chromium${why}`, () => {
     const linear = await drawn();
     expect(linear.length).toBeGreaterThan(0);
     for (const { arm, mean } of linear)
-      expect(mean / estimateOf(study.arms[arm], "transmissions", "student")!.mean).toBeCloseTo(1, 3);
+      expect(mean / estimateOf(study.arms[arm], "energyJ", "student")!.mean).toBeCloseTo(1, 3);
 
     await controls.locator("[name=log]").check();
     const sorted = (await drawn()).toSorted((a, b) => a.mean - b.mean);

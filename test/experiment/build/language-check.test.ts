@@ -5,7 +5,7 @@ it("says which language an encoder knows, and that texts seem to be in another o
   const english = { language: "English" };
   const texts = ["Oil leaks at 45 °C", "All well", "12 µm"];
   expect(aboutLanguage(english, { texts })).toEqual({
-    notes: [expect.stringContaining("English alone")],
+    notes: [expect.stringContaining("English only")],
     warnings: [],
   });
   const { warnings } = aboutLanguage(english, { texts: [...texts, "Öl läuft aus"] });

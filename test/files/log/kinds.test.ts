@@ -105,7 +105,7 @@ describe("a log", () => {
 
   it("takes a number for a time only if it gives a date, or is said to count", () => {
     const text = `time,temp\n${lines((r) => `${r.i},${r.value}`)}`;
-    expect(() => understood(text)).toThrow(/^No column of my\.csv says when .* --timestamp/);
+    expect(() => understood(text)).toThrow(/^No column of my\.csv holds a time .* --timestamp/);
     expect(understood(text, { timestamp: "time (min)" }).spanS).toBe(660);
     const seconds = understood(text, { timestamp: "time" });
     expect([seconds.spanS, seconds.warnings.join()]).toEqual([11, expect.stringContaining("time (ms)")]);

@@ -37,7 +37,7 @@ function written(out: string, text: string): void {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "EEXIST") {
       throw wrongInput(
-        `${out} already exists and was not changed.`,
+        `${out} is there already and was not changed.`,
         "Give another name with --out, or remove the file.",
       );
     }

@@ -100,7 +100,7 @@ describe.skipIf(chromiumPath === undefined)("the page without a study", () => {
     expect(await page.textContent(".log-course")).toContain("You ended it");
     expect(await page.textContent(".headline")).toMatch(/^Interim answer: /);
     await page.click("text=Go on until");
-    await page.waitForSelector(".log-course:has-text('Making sure')", PATIENT);
+    await page.waitForSelector(".log-course:has-text('further seeds')", PATIENT);
     await page.waitForSelector(".log-course[data-state=final]", PATIENT);
     const asked = ["advise", log, "--alarm", ">20.8", "--nodes", "2", "--out", join(temporary.folder, "a")];
     const { stdout } = await called(...asked);

@@ -47,7 +47,7 @@ export function beliefSpec(view: BeliefView) {
   const x = {
     field: "t",
     type: "quantitative",
-    title: `time, ${time.unit} (thick: truth; shaded: alarm; ×: missed)`,
+    title: `time, ${time.unit} (thick: ground truth; shaded: alarm; ×: missed)`,
     scale: {
       domain: [{ expr: "from" }, { expr: `min(${view.end}, from + span)` }],
       nice: false,

@@ -32,7 +32,7 @@ export function beliefChart(result: RunResult, tables: RunTables): Chart | undef
   const node = mostMissed(data);
   const end = result.durationS / time.seconds;
   const unit = result.sensorUnit === null ? null : printable(result.sensorUnit);
-  const title = "Truth and belief";
+  const title = "Ground truth and the sink’s estimate";
   const isThin = hasFewerThanSamples(data, tables.nodes, node);
   return {
     id: "belief",

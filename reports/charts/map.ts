@@ -28,7 +28,7 @@ export function mapChart(result: RunResult, tables: RunTables): Chart | undefine
         ? ""
         : `Colours tell ${data.shade.title.split(",")[0]!}, for one protocol at a time: orange nodes fare worst.`,
       data.shade !== undefined && hasNodesOnMains(tables.nodes)
-        ? "Nodes without a colour are on the mains, as the gateway is."
+        ? "Nodes without a colour are mains-powered, like the gateway."
         : "",
       data.hasPositions ? "" : "Without positions, nodes stand on rings by their hops.",
       lostSentence(data),

@@ -65,7 +65,7 @@ ${repeatOf(result, provenance)}`,
 
 function protocolSection({ rows, unable, gauge }: RunAnswer, data: CsvTable): Html {
   const caption = [
-    unable.size === 0 ? "The best first." : "The best first; bold is who does the work.",
+    unable.size === 0 ? "The best first." : "The best first; bold rows meet the reliability target.",
     gauge.kind === "life" ? "Battery life is that of the first battery to run empty." : "",
   ];
   return html`<section aria-labelledby="figures"><h2 id="figures">Key figures</h2>
@@ -100,7 +100,7 @@ function checkSection(result: RunResult, protocols: readonly NamedProtocol[]): H
 
 function rules(result: RunResult): Html {
   const { assumptions } = result;
-  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">What it rests on</h2>${sentencesUnder("What the settings mean", notesOf(result))}
+  return html`<section class="rest rules" aria-labelledby="rules"><h2 id="rules">Settings and assumptions</h2>${sentencesUnder("What the settings mean", notesOf(result))}
 ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(assumptions.length)})</summary>${bullets(assumptions)}</details>`}
 </section>`;
 }

@@ -1,4 +1,4 @@
-/** How to get the same result again, and how to try more worlds: commands, digests, the scenario in full. */
+/** How to get the same result again, and how to try more seeds: commands, digests, the scenario in full. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import { type Html, html, line } from "./html.ts";
 
@@ -22,7 +22,7 @@ export function repeatOf(result: RunResult, provenance: Provenance): Html {
     file === undefined ? html`npx ${provenance.command}` : html`npx resonance ${verb!} ${fileOfFolder(file)}`;
   const more =
     verb === "run"
-      ? html`<h3>More worlds: how sure is the answer?</h3>${copied("more", html`npx resonance sweep ${fileOfFolder(file!)} --until certain`)}`
+      ? html`<h3>More seeds, for confidence intervals</h3>${copied("more", html`npx resonance sweep ${fileOfFolder(file!)} --until certain`)}`
       : "";
   return html`<section class="rest repeat" aria-labelledby="repeat"><h2 id="repeat">Try it yourself</h2>
 <p>In a clone of resonance-sim<span data-without-folder>, with the path to this page’s folder before the file’s name</span>:</p>

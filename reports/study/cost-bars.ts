@@ -8,8 +8,8 @@ import type { Gauge } from "../protocols/gauge.ts";
 import { capital, longerWords, missedShortly, shelfLifeWords } from "../protocols/words.ts";
 import { type DrawnSite, pictureTitle, siteParam } from "./drawn.ts";
 
-const NONE_MISSED = "No alarm was missed in any world.";
-const NONE_KNOWN = "No alarm happened or is defined, so that nothing tells what silence misses.";
+const NONE_MISSED = "No alarm was missed in any run.";
+const NONE_KNOWN = "No alarm occurred or is defined, so missed alarms are not known.";
 
 export function costChart(drawn: readonly DrawnSite[], gauge: Gauge): Chart | undefined {
   // Where alarms were missed, cost alone would mislead: the explorer shows the trade-off.
@@ -44,7 +44,9 @@ export function costChart(drawn: readonly DrawnSite[], gauge: Gauge): Chart | un
     description: sentences(
       gauge.kind === "speed" ? "" : isKnown ? NONE_MISSED : NONE_KNOWN,
       longerWords(gauge),
-      rows.some(({ worlds }) => worlds > 1) ? "Thin lines hold the middle half of the worlds." : "",
+      rows.some(({ worlds }) => worlds > 1)
+        ? "Bars are medians over the seeds; thin lines span the interquartile range."
+        : "",
       shelfLifeWords(drawn.flatMap(({ best }) => best)),
     ),
     isWide: true,
@@ -57,7 +59,7 @@ export function costChart(drawn: readonly DrawnSite[], gauge: Gauge): Chart | un
       transform: sites.length < 2 ? [] : [{ filter: "datum.site === site" }],
       tooltip: [
         ...tips({ protocol: "protocol", settings: "settings", shownCost: gauge.name }),
-        { field: "worlds", type: "quantitative", title: "worlds" },
+        { field: "worlds", type: "quantitative", title: "seeds" },
       ],
     }),
   };

@@ -30,7 +30,7 @@ export function drawnOf(sites: readonly Site[]): {
     named.size > 0 ? `No result yet: ${listWords([...named.values()])}.` : "",
     others > 0 ? `The best ${PROTOCOLS_MAX} protocols are drawn; ${count(others)} more are in the data.` : "",
     known.length > SITES_MAX
-      ? `The first ${SITES_MAX} of ${count(known.length)} circumstances can be chosen here.`
+      ? `The first ${SITES_MAX} of ${count(known.length)} factor combinations can be chosen here.`
       : "",
   ];
   return { drawn, leftOut: leftOut.filter((sentence) => sentence !== "") };
@@ -38,7 +38,7 @@ export function drawnOf(sites: readonly Site[]): {
 
 /** The list from which a reader chooses the circumstances that a picture shows; the page puts it below the picture. */
 export function siteParam(sites: readonly string[]): readonly object[] {
-  return sites.length < 2 ? [] : [listParam("site", "Circumstances", sites)];
+  return sites.length < 2 ? [] : [listParam("site", "Factors", sites)];
 }
 
 /** The title of a picture of its own, which has no list: it says which circumstances it shows. */

@@ -10,7 +10,7 @@ import { pictureTitle } from "./drawn.ts";
 import type { NamedAxis } from "./settings.ts";
 import type { Place, Places } from "./where.ts";
 
-const TITLE = "Who needs less, and where";
+const TITLE = "Best protocol by factor combination";
 
 /** px of a row, where there are few and where there are many. */
 const ROW = 40;
@@ -92,8 +92,8 @@ export function mapChart({ axes, places }: Places): Chart | undefined {
           mark: { type: "rect", fillOpacity: 0, strokeOpacity: 0 },
           encoding: {
             tooltip: [
-              ...tips({ leader: "needs less", lead: "than the other", look: "verdict" }),
-              { field: "worlds", type: "quantitative", title: "worlds" },
+              ...tips({ leader: "needs less", lead: "than the other", look: "result" }),
+              { field: "worlds", type: "quantitative", title: "seeds" },
             ],
           },
         },

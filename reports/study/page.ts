@@ -1,4 +1,4 @@
-/** The page of a study, and the files beside it: the verdict, one picture, where who wins, and all that it rests on, in one file. */
+/** The page of a study, and the files beside it: the comparison, the explorer, further charts and the assumptions. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { ERROR_MAX } from "../../src/verdict/verdict.ts";
 import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
@@ -50,7 +50,7 @@ export function renderStudyPage(
     about: study.description ?? "",
     main: html`${comparison === undefined ? verdictSection(answer, study.failures.length) : answerHtml(comparison)}
 ${view.explorer === undefined ? "" : explorerSection(view.explorer, dataLink(SETTINGS_FILE, view.settings))}
-${listSection("expected", "What was expected", view.expected)}
+${listSection("expected", "Expectations", view.expected)}
 ${figures}
 ${comparison === undefined ? "" : answerDetailsHtml(comparison)}
 ${simulatorSection(simulator)}
@@ -73,7 +73,7 @@ function verdictSection({ headline, sentences, asked = [] }: StudyAnswer, failur
       html`<li>${count(failures)} ${failures === 1 ? "run" : "runs"} failed and ${failures === 1 ? "is" : "are"} missing here: <a href="#rules">see why</a>.</li>`,
     );
   }
-  return html`<section class="verdict" aria-labelledby="verdict"><h2 id="verdict">Verdict</h2>
+  return html`<section class="verdict" aria-labelledby="verdict"><h2 id="verdict">Result</h2>
 <p class="headline">${tight(headline)}</p>
 ${list.length === 0 ? "" : html`<ul>${list}</ul>`}
 ${asked.length === 0 ? "" : html`<dl class="asked">${asked.map(askedMarkup)}</dl>`}
@@ -86,8 +86,8 @@ function askedMarkup({ question, answer, lines = [] }: Answered): Html {
 
 function savingsSection({ savings }: StudyView): Html {
   if (savings.length === 0) return html``;
-  return html`<section aria-labelledby="savings"><h2 id="savings">What saves how much</h2>
-<p>Each line compares two protocols that differ in one thing, in the same worlds and with about as many alarms missed. All of them together err in at most ${percentOf(ERROR_MAX)} of studies.</p>${sentenceList(savings.map(({ sentence }) => sentence))}
+  return html`<section aria-labelledby="savings"><h2 id="savings">Sources of the savings</h2>
+<p>Each line compares two protocols that differ in one thing, paired by seed and with about as many missed alarms. The family-wise error rate is at most ${percentOf(ERROR_MAX)}.</p>${sentenceList(savings.map(({ sentence }) => sentence))}
 </section>`;
 }
 
@@ -97,7 +97,7 @@ function bestSection(view: StudyView): Html {
   const where = site.label === "" ? "" : ` With ${site.label}.`;
   // Answers to several questions name no best.
   const isAsked = view.answer.asked !== undefined;
-  const values = view.study.seeds.length === 1 ? "" : "Typical values over all worlds";
+  const values = view.study.seeds.length === 1 ? "" : "Medians over the seeds";
   const order = isAsked ? "" : `${values === "" ? "The" : ", the"} best first`;
   const caption = `${values}${order}${values + order === "" ? "" : "."}${where}`;
   const isOfSettings = site.best.some(({ label, settings }) => label === settings);
@@ -123,7 +123,7 @@ function columnsOf({ study, sites, gauge }: StudyView, more: readonly TableColum
     ...more,
     ...needColumns(gauge),
     ...answerColumns(gauge, rows),
-    ...(isWhole ? [] : [{ title: "worlds", cell: ({ worlds }: Summary) => `${worlds} of ${seeds}` }]),
+    ...(isWhole ? [] : [{ title: "seeds", cell: ({ worlds }: Summary) => `${worlds} of ${seeds}` }]),
   ];
 }
 
@@ -136,7 +136,7 @@ function settingsSection(view: StudyView): Html {
   const left = arms.length - shown.length;
   const caption = `Best settings are bold.${left > 0 ? ` ${count(left)} more rows are in the data.` : ""}`;
   const labels = new Map(sites.flatMap((site) => site.arms.map((arm) => [arm, site.label] as const)));
-  const circumstances: TableColumn = { title: "circumstances", isText: true, cell: (arm) => labels.get(arm)! };
+  const circumstances: TableColumn = { title: "factors", isText: true, cell: (arm) => labels.get(arm)! };
   const columns = columnsOf(view, sites.length > 1 ? [circumstances] : []);
   return html`<section class="rest" aria-labelledby="all"><h2 id="all">All settings</h2>
 <details><summary>${left > 0 ? `The first ${count(shown.length)} of ${count(arms.length)} rows` : `All ${count(arms.length)} rows`}</summary>${protocolTable({ caption, rows: shown, strong: best, columns })}</details>
@@ -149,8 +149,8 @@ function basisSection({ arms, failures, warnings, assumptions }: Study, confiden
       ? ""
       : html`<div class="failed"><h3>${count(failures.length)} failed ${failures.length === 1 ? "run" : "runs"}</h3>${sentenceList(failures)}</div>`;
   const terms = glossary(arms.map(({ kind }) => kind));
-  return html`<section class="rules" aria-labelledby="rules"><h2 id="rules">What it rests on</h2>${failed}
-${confidence.length === 0 ? "" : html`<h3>How sure it is</h3>${sentenceList(confidence)}`}
+  return html`<section class="rules" aria-labelledby="rules"><h2 id="rules">Method and assumptions</h2>${failed}
+${confidence.length === 0 ? "" : html`<h3>Confidence</h3>${sentenceList(confidence)}`}
 <div class="rest">${terms.markup === "" ? "" : html`<h3>Protocols</h3>${terms}`}
 ${warnings.length === 0 ? "" : html`<h3>Warnings</h3>${sentenceList(warnings)}`}
 ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${count(assumptions.length)})</summary>${sentenceList(assumptions)}</details>`}</div>

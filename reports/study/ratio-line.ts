@@ -22,8 +22,8 @@ const NOUNS: { readonly [kind in Places["kind"]]: string } = {
   power: "power",
   bytes: "bytes on air",
   tokenTime: "time for a token",
-  firstBattery: "battery changes",
-  batteries: "battery changes",
+  firstBattery: "inverse network lifetime",
+  batteries: "battery replacement rate",
 };
 
 /** The line; `undefined` unless there is exactly one axis and something was compared. */
@@ -62,7 +62,7 @@ export function ratioChart({ kind, axes, places }: Places): Chart | undefined {
   return {
     id: `ratio` as Chart["id"],
     title,
-    description: `Below 1, ${a} needs less; within the grey band both are equal in practice. Dots are single worlds, the bar at each step is the interval that holds what is typical${rows.some(({ low }) => low === null) ? "; where it is missing, there are too few worlds" : ""}.`,
+    description: `Below 1, ${a} needs less; within the grey band both are equal in practice. Dots are single seeds; bars are anytime-valid confidence sequences for the median${rows.some(({ low }) => low === null) ? "; a bar is missing where the seeds are too few" : ""}.`,
     isWide: true,
     signals: {},
     spec: specOf({

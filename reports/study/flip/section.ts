@@ -18,11 +18,11 @@ export const FLIP_FILE = "flip.csv";
 
 export function flipSection({ verdict, words, table }: FlipView): Html {
   const items = verdict.ranges.map((range) => rangeItem(range, verdict));
-  return html`<section class="flip" aria-labelledby="flip"><h2 id="flip">What would turn the verdict</h2>
+  return html`<section class="flip" aria-labelledby="flip"><h2 id="flip">Sensitivity</h2>
 <p><strong>${tight(words.headline)}</strong></p>
 ${bullets([...words.turning, ...words.others])}
 <ol class="ranges">${items}</ol>
-<p>${tight(words.confidence)} Values in bold turn the verdict; a question mark stands for what may be chance. Who misses too many alarms, or delivers too few messages, does not do the work: “only MQTT” leaves MQTT alone.</p>
+<p>${tight(words.confidence)} Values in bold change the result; a question mark means that the difference is not significant. “Only MQTT” means that the others miss the reliability target, by missed alarms or PDR.</p>
 <p class="data">${dataLink(FLIP_FILE, table)}</p>
 </section>`;
 }
@@ -41,7 +41,7 @@ function stepWords({ finding, winner, likely }: JudgedStep): string {
   const doubt = winner === undefined ? "?" : "";
   if (who === undefined) return "not known yet";
   if (who === "equal") return `equal${doubt}`;
-  if (who === "none") return `nobody does the work${doubt}`;
+  if (who === "none") return `none meets the target${doubt}`;
   const name = who === "other" ? "neither" : who;
   const isAlone = finding.outcome === "alone" || finding.rivals.some(({ state }) => state !== "counts");
   if (isAlone) return `only ${name}${doubt}`;

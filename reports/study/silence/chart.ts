@@ -63,7 +63,7 @@ export function silenceChart({ cells }: SilenceMap, [x, y]: readonly [NamedAxis,
             },
             tooltip: [
               ...tips({ factor: "times as long", lives: "every reading → only changes" }),
-              { field: "worlds", type: "quantitative", title: "worlds" },
+              { field: "worlds", type: "quantitative", title: "seeds" },
             ],
           },
         },
@@ -114,12 +114,10 @@ function inTenths(value: number): string {
 
 function descriptionOf(cells: readonly SilenceCell[]): string {
   return sentences(
-    "Each number says how many times as long the first battery lasts; below it stand its years with every reading and with changes only.",
-    "The bluer, the more silence saves; where it is pale, any will do.",
-    cells.some(({ effect }) => effect === "costs") ? "Orange: silence costs." : "",
-    cells.some(({ isAgreed }) => !isAgreed) ? "A question mark: worlds differ." : "",
-    cells.some(({ failing }) => failing !== undefined)
-      ? "Grey: one of both does not do the work, so that batteries decide nothing."
-      : "",
+    "Each cell gives the ratio of network lifetimes, and below it the years without and with filtering.",
+    "Blue: filtering extends the lifetime. Pale: no practical difference.",
+    cells.some(({ effect }) => effect === "costs") ? "Orange: filtering shortens it." : "",
+    cells.some(({ isAgreed }) => !isAgreed) ? "A question mark: the seeds disagree." : "",
+    cells.some(({ failing }) => failing !== undefined) ? "Grey: one of the two misses the reliability target." : "",
   );
 }

@@ -114,7 +114,7 @@ export class Attention {
   /** What to do next, or why what was looked for is not shown. */
   hint(): string {
     if (this.alarm === undefined || !this.#asksOn) return this.#missing;
-    return "Change a setting: the film shows this alarm again, and what becomes of it then.";
+    return "Change a setting: the animation replays this alarm with it.";
   }
 
   /** Whether the film stands at what is not simulated. */

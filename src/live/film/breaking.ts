@@ -109,7 +109,7 @@ export class Breaking {
       say(button, text ?? "");
     });
     const more = node === undefined ? "Choose a node on a map to pull its plug, or to jam its corner." : "";
-    say(this.#hint, isOver ? "The film is over: go back to an instant at which something is to break." : more);
+    say(this.#hint, isOver ? "The animation has ended: go back to the time at which to inject a fault." : more);
   }
 
   #open(isOpen: boolean): void {

@@ -55,7 +55,7 @@ function messagesOf({ keptFromUs, sent, lost }: NodeFacts): string {
 }
 
 function batteryOf({ charge, isSimulated }: NodeFacts, { isOnMains }: ShownNode): string {
-  if (isOnMains) return "on the mains";
+  if (isOnMains) return "mains-powered";
   if (charge !== undefined) return `${percent(charge)} left`;
   return isSimulated ? "not known" : AWAITED;
 }

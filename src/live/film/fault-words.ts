@@ -45,7 +45,7 @@ export function troubleOf(site: SiteShown, node: number, atUs: number): string {
 
 function untilWords({ durationUs }: SiteShown, untilUs: number): string {
   if (untilUs === Infinity) return "for good";
-  return untilUs < durationUs ? `until ${clock(untilUs)}` : "until the film ends";
+  return untilUs < durationUs ? `until ${clock(untilUs)}` : "until the end";
 }
 
 /** What is broken at an instant: "The gateway is down until 12:34. node-7 is jammed for good."; "" where nothing is. */

@@ -43,8 +43,8 @@ export function lookingFor(goal: Goal, [first]: readonly Shown[]): string {
 
 /** What is said where there is none. */
 export function noneFor(goal: Goal, [first]: readonly Shown[]): string {
-  if (goal === "missed") return `${first!.label} missed no alarm in this world.`;
-  return `The changed world has no alarm of ${goal.node} at ${clock(goal.beginUs)}.`;
+  if (goal === "missed") return `${first!.label} missed no alarm in this run.`;
+  return `The changed run has no alarm of ${goal.node} at ${clock(goal.beginUs)}.`;
 }
 
 /** To be found again in the next film. @param before what was followed until now */

@@ -42,7 +42,7 @@ const MOVING: readonly (readonly [shape: Shape, text: string, isIn: (recording: 
   ["message", "reading on its way", ({ has }) => has.readings],
   ["other", "other radio traffic", ({ has }) => has.others],
   ["cut off", "cut off", ({ has }) => has.cutOff],
-  ["lost", "message lost", ({ losses }) => losses.length > 0],
+  ["lost", "frame lost", ({ losses }) => losses.length > 0],
   ["alarm", "alarm", ({ alarms }) => alarms.list.length > 0],
   ["heard", "alarm that was heard", ({ alarms }) => alarms.list.some(({ heardUs }) => heardUs < Infinity)],
 ];

@@ -35,7 +35,7 @@ export function mountFilm(
 ): Showing {
   dress(STYLE);
   place.classList.add("film");
-  const said = make("p", { role: "status" }, "The film is being prepared …");
+  const said = make("p", { role: "status" }, "Preparing the animation …");
   const unlike = make("p", { class: "film-note" });
   const stage = make("div");
   place.append(said, unlike, stage);

@@ -27,7 +27,7 @@ export class Progress {
     const isOutside = atUs < fromUs || (atUs > untilUs && filmings.some(({ recording }) => recording.isFull));
     const isOver = problems.length === 0 && isOutside;
     this.#again.hidden = !isOver;
-    if (isOver) say(this.#again, `Show messages from ${clock(atUs)} on${takes(filmings, atUs)}`);
+    if (isOver) say(this.#again, `Show frames from ${clock(atUs)} on${takes(filmings, atUs)}`);
     say(this.#text, problems.join(" ") || (isOver ? kept(fromUs, untilUs) : isSaid ? "" : this.#simulated(filmings)));
   }
 
@@ -41,7 +41,7 @@ export class Progress {
 }
 
 function kept(fromUs: number, untilUs: number): string {
-  return `Messages are kept from ${clock(fromUs)} to ${clock(untilUs)} only: a longer film takes too much memory.`;
+  return `Frames are kept from ${clock(fromUs)} to ${clock(untilUs)} only: a longer animation takes too much memory.`;
 }
 
 /** How long a simulation until an instant takes, by how long it took so far. */

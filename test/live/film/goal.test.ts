@@ -66,7 +66,7 @@ describe("a film that looks for a missed alarm", () => {
     expect([attention.pursue(), attention.alarm, attention.hint()]).toEqual([
       true,
       undefined,
-      "mqtt missed no alarm in this world.",
+      "mqtt missed no alarm in this run.",
     ]);
   });
 });
@@ -100,6 +100,6 @@ describe("a film of other settings", () => {
   it("says where the alarm is not in its world", () => {
     const { goal } = found();
     const other = later({ ...goal, beginUs: 1e6, measuredUs: 1e6 }, hearing());
-    expect([other.alarm, other.hint()]).toEqual([undefined, "The changed world has no alarm of node-3 at 00:01."]);
+    expect([other.alarm, other.hint()]).toEqual([undefined, "The changed run has no alarm of node-3 at 00:01."]);
   });
 });

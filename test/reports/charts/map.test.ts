@@ -4,12 +4,12 @@ import { type Made, madeResult, madeTables } from "./synthetic.ts";
 
 const hall: Made = { protocols: ["mqtt", "resonance"], nodes: 12 };
 
-it("the map tells which nodes are on the mains", () => {
+it("the map tells which nodes are mains-powered", () => {
   const [all, some] = [madeTables(hall), madeTables(hall)];
   for (const column of ["batteryLeft", "lifeDays"] as const) some.nodes[column][2] = Number.NaN;
   const [before, after] = [all, some].map(
     (tables) => chartsOf(madeResult(hall), tables).find(({ id }) => id === "map")!.description,
   );
-  expect(before).not.toContain("on the mains");
-  expect(after).toContain("Nodes without a colour are on the mains");
+  expect(before).not.toContain("mains-powered");
+  expect(after).toContain("Nodes without a colour are mains-powered");
 });

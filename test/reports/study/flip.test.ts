@@ -59,12 +59,11 @@ describe("what would turn a verdict", () => {
     const verdict = verdictOfStudy(study);
     const files = await filesOf(viewOf(study, verdict));
     const page = String(files["report.html"]);
-    expect(page).toContain("What would turn the verdict");
-    expect(page).toContain("Who misses too many alarms, or delivers too few messages, does not do the work");
+    expect(page).toContain('id="flip"');
     expect(page).toContain("&lt;b&gt;soon");
     expect(String(files["data/flip.csv"]).split("\r\n")).toHaveLength(1 + 4 + 1);
     expect(sweepText(study)).toContain(flipOf(study).words.headline);
     const { flip, ...plain } = study;
-    expect(String((await filesOf(viewOf(plain, verdict)))["report.html"])).not.toContain("What would turn the verdict");
+    expect(String((await filesOf(viewOf(plain, verdict)))["report.html"])).not.toContain('id="flip"');
   });
 });

@@ -65,11 +65,13 @@ const ALONG_LINE = { groupby: ["line"], sort: [{ field: "arm" }] };
 const MERGED_LABELS = [
   { window: ["x", "mean"].map((field) => ({ op: "lag", field, as: `${field}Before` })), ...ALONG_LINE },
   {
+    // The distance from the mark before, in widths and heights of a label.
     calculate:
-      "abs(datum.x - datum.xBefore) > 0.2 * datum.right || abs(datum.mean - datum.meanBefore) > 0.08 * (datum.top - datum.bottom) ? 1 : 0",
-    as: "isApart",
+      "datum.xBefore === null ? 0 : hypot((datum.x - datum.xBefore) / (0.2 * datum.right) || 0, (datum.mean - datum.meanBefore) / (0.08 * (datum.top - datum.bottom)) || 0)",
+    as: "step",
   },
-  { window: [{ op: "sum", field: "isApart", as: "cluster" }], ...ALONG_LINE },
+  { window: [{ op: "sum", field: "step", as: "distance" }], ...ALONG_LINE },
+  { calculate: "floor(datum.distance)", as: "cluster" },
   { joinaggregate: ["argmin", "argmax"].map((op) => ({ op, field: "arm", as: op })), groupby: ["line", "cluster"] },
   { filter: "datum.arm === datum.argmin.arm" },
   { calculate: "datum.arm === datum.argmax.arm ? datum.y : datum.y + '–' + datum.argmax.y", as: "label" },
@@ -82,7 +84,8 @@ const MERGED_LABELS = [
 export function tradeOffSpec({ lines, xTitle, ...frame }: Lined, yTitle: string, joined: readonly string[]) {
   const { color, strokeDash, shape } = stylesOf(lines);
   const x = (field: string) => valueAxis(field, xTitle);
-  const y = (field: string) => valueAxis(field, yTitle);
+  // The padding leaves room for labels, which alternate above and below a line.
+  const y = (field: string) => ({ ...valueAxis(field, yTitle), scale: { zero: false, nice: false, padding: 13 } });
   const position = { x: x("x"), y: y("mean"), color };
   const bar = { type: "rule", strokeWidth: 0.7 };
   const layer = [
@@ -96,7 +99,7 @@ export function tradeOffSpec({ lines, xTitle, ...frame }: Lined, yTitle: string,
     { mark: POINT, encoding: { ...position, shape } },
     {
       transform: MERGED_LABELS,
-      mark: { type: "text", align: "left", dx: 3, dy: -6, fontSize: FONT_SIZE - 2 },
+      mark: { type: "text", align: "left", dx: 3, dy: { expr: "datum.cluster % 2 ? 7 : -6" }, fontSize: FONT_SIZE - 2 },
       encoding: { ...position, text: { field: "label" } },
     },
   ];

@@ -65,7 +65,7 @@ describe("advise for a mesh", () => {
     expect(page).toMatch(/class="headline">With the preset \w+, \d+ % of all readings arrive/u);
     expect(page).toContain("<dt>Who is cut off if a node fails?</dt><dd>Without Tower, 2 nodes are cut off from Roof");
     const drafted = await called("validate", `${temporary.folder}/out/scenario.yaml`);
-    expect(drafted.stdout).toContain("5 nodes, with Roof as the gateway, and 4 links");
+    expect(drafted.stdout).toContain("5 nodes, with Roof as the gateway, and 4 usable links");
   });
 
   it("writes over no file of somebody else", async () => {

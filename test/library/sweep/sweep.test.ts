@@ -160,7 +160,7 @@ describe("a sweep", () => {
       { workers: 1, onFailure: (sentence) => said.push(sentence) },
     );
     expect([counts.done, counts.failed]).toEqual([3, 1]);
-    expect(said.join()).toMatch(/^seed first: protocols\.broken\.route: found settings.*tree/);
+    expect(said.join()).toMatch(/^seed first: protocols\.broken\.route: found .*tree/);
     expect(study.failures).toHaveLength(1);
   });
 

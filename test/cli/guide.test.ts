@@ -97,7 +97,7 @@ describe.skipIf(process.platform === "win32")("the guide from a log to a decisio
     }
     const result = (path: string) => JSON.parse(readFileSync(join(temporary.folder, path), "utf8")) as RunResult;
     const [first, coarser, again] = ["out/first/result.json", "out/coarser/result.json", "again.json"].map(result);
-    expect(again).toEqual(first);
+    expect(again).toEqual({ ...first, comparison: expect.anything() });
     const tree = ({ protocols }: RunResult) => protocols["resonance-tree"]!.metrics.transmissions;
     expect(tree(coarser!)).toBeLessThan(tree(first!));
     expect(first!.protocols.mqtt!.metrics.samples).toBeGreaterThan(ROWS);

@@ -72,7 +72,7 @@ function inShort(rows: Rows): Section {
 /** What the audience missed; where it cannot be told, what was never sent. */
 function missedInShort(rows: Rows): readonly Row[] {
   const missed = rows.defined([rows.events("missed events", (m) => m.missedEvents)]);
-  return missed.length > 0 ? missed : [rows.events("windows passed in silence", (m) => m.missedAnomalousWindows)];
+  return missed.length > 0 ? missed : [rows.events("windows without a message", (m) => m.missedAnomalousWindows)];
 }
 
 /** Facts that other rows tell already. */

@@ -20,14 +20,15 @@ function wordsOn(decisionJ: number | null, study: BreakEven): string {
   const shares = study.messages.map((message) => ({ radio: message.name, needed: shareNeeded(decisionJ, message) }));
   const most = Math.max(...shares.map(({ needed }) => needed[1]));
   if (most * MARGIN <= SILENCE.least)
-    return `deciding pays on every radio as soon as silence saves ${Math.ceil(100 * most)} % of all messages.`;
+    return `filtering saves energy on every radio once it suppresses ${Math.ceil(100 * most)} % of all messages.`;
   const half = shares.filter(({ needed }) => needed[1] * MARGIN <= SILENCE.least).map(({ radio }) => radio);
   const never = shares.filter(({ needed }) => needed[0] > MARGIN).map(({ radio }) => radio);
-  if (never.length === shares.length) return "deciding pays on no radio here, however many messages silence saves.";
-  const price = `deciding pays from ${energyText(decisionJ / SILENCE.least)} a message on if silence saves half of all messages`;
+  if (never.length === shares.length)
+    return "filtering saves energy on no radio here, however many messages it suppresses.";
+  const price = `filtering breaks even at ${energyText(decisionJ / SILENCE.least)} per message if it suppresses half of all messages`;
   return [
-    half.length === 0 ? `${price}, which no radio here surely takes.` : `${price}, as on ${listWords(half)}.`,
-    ...(never.length === 0 ? [] : [`On ${listWords(never)} it never pays.`]),
+    half.length === 0 ? `${price}, which no radio here clearly exceeds.` : `${price}, as on ${listWords(half)}.`,
+    ...(never.length === 0 ? [] : [`On ${listWords(never)} it never breaks even.`]),
   ].join(" ");
 }
 
@@ -46,7 +47,7 @@ export function payingPriceJ(decisionJ: number): readonly [least: number, most: 
 
 /**
  * The share of its messages that a node must keep to itself for deciding to pay, for the dearest and the cheapest message of this
- * kind. Above 1 it never pays.
+ * kind. Above 1 it never breaks even.
  */
 export function shareNeeded(decisionJ: number, { energyJ: [least, most] }: MessagePrice): readonly [number, number] {
   return [decisionJ / most, decisionJ / least];

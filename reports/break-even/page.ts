@@ -13,7 +13,7 @@ const OWN_STYLE =
 
 /** Stands above the picture. */
 const LEGEND =
-  "Grey bands show what a message costs on each radio. Each bar shows from which price on deciding pays: it begins where silence saves nearly all messages, and ends where it saves half. An encoder pays on the radios to the right of its bar.";
+  "Grey bands show what a message costs on each radio. Each bar is the message energy at which filtering breaks even, from 99 % of messages suppressed (left end) to 50 % (right end). An encoder saves energy on the radios to the right of its bar.";
 
 /** Stands above all: without it, nothing else can be understood. */
 const QUESTION =

@@ -24,7 +24,7 @@ export function renderBreakEven(study: BreakEven, options: TableOptions = {}): s
       ];
     }),
   ];
-  const lead = `Encoding on ${processorText(study)}, ${paceText(study)}. Deciding pays where silence saves at least the share below.`;
+  const lead = `Encoding on ${processorText(study)}, ${paceText(study)}. Filtering saves energy if it suppresses at least the share of messages below.`;
   return [
     ...wrap(printable(study.scenario), width).map(style.bold),
     ...findingOf(study).flatMap((sentence) => wrap(sentence, width)),

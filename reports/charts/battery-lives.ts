@@ -33,7 +33,7 @@ export function batteryLivesChart(result: RunResult, { nodes }: RunTables): Char
     id: "battery",
     title: "How long batteries last",
     description:
-      "Share of the nodes whose first battery still works, projected from this run. Where a line leaves the top, the first battery is empty; steep lines mean that all are changed in one visit.",
+      "Share of nodes still alive, projected from this run. A line leaves the top at the first node death; a steep line means that all batteries can be replaced in one visit.",
     valueTitle: "batteries still working",
     unit: "",
     time,

@@ -30,7 +30,7 @@ export function batteryChart(result: RunResult, tables: RunTables): Chart | unde
   return linesOverTime(lines, {
     id: "battery",
     title: "Battery over time",
-    description: "Charge left in the emptiest battery. Where a line reaches 0, the first battery is empty.",
+    description: "Charge left in the emptiest battery. The first node dies where a line reaches 0.",
     valueTitle: "left in the emptiest battery",
     unit: "",
     time,

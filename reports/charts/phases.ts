@@ -41,7 +41,7 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
     id: "phases",
     title,
     description: sentences(
-      "How far each node is out of step, over time: a row is a node, and blue is in step. Rows that stay orange never join the others.",
+      "Phase error over time, one row per node. Blue is phase-locked; rows that stay orange never lock.",
       maps.some(({ off }) => off.includes(null)) ? "Grey: the node is not up." : "",
       nodes.length < result.nodes ? `${count(nodes.length)} of ${count(result.nodes)} nodes are drawn.` : "",
     ),

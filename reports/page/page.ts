@@ -66,7 +66,7 @@ ${repeatOf(result, provenance)}`,
 function protocolSection({ rows, unable, gauge }: RunAnswer, data: CsvTable): Html {
   const caption = [
     unable.size === 0 ? "The best first." : "The best first; bold rows meet the reliability target.",
-    gauge.kind === "life" ? "Battery life is that of the first battery to run empty." : "",
+    gauge.kind === "life" ? "Network lifetime is the time to the first node death." : "",
   ];
   return html`<section aria-labelledby="figures"><h2 id="figures">Key figures</h2>
 ${protocolTable({

@@ -84,9 +84,7 @@ export function shelfLifeWords(arms: readonly Summary[]): string {
 /** Which bars of a picture are better, as a sentence. */
 export function longerWords({ kind }: Gauge): string {
   if (kind === "speed") return "Longer bars are better.";
-  return kind === "life"
-    ? "Longer bars are better: the time until the first battery is empty."
-    : "Shorter bars are better.";
+  return kind === "life" ? "Longer bars are better: the time to the first node death." : "Shorter bars are better.";
 }
 
 /** "none missed", "2 of 430 missed"; "" where it is not known. */

@@ -74,7 +74,7 @@ export function findingWords(finding: Finding, nameOf: NameOf): string {
   if (isSettled(finding)) return ratio;
   const doubts = failures("doubt");
   const few = quantityRatio(comparison, kind).low === undefined ? ", too few for an interval" : "";
-  return `${ratio}${few}; ${doubts === "" ? "the ranking is not certain" : `${doubts}, which may be chance`}`;
+  return `${ratio}${few}; ${doubts === "" ? "the ranking is not certain" : `${doubts}, which is not significant`}`;
 }
 
 /** Why a protocol misses the reliability target, as the rest of a sentence after its name. */

@@ -40,9 +40,9 @@ describe("words for energies and shares", () => {
 describe("what a study of thinking says", () => {
   it("names the radios on which each encoder pays, and those on which it never does", () => {
     expect(findingOf(study)).toEqual([
-      "Signs: deciding pays on every radio as soon as silence saves 1 % of all messages.",
-      "A network: deciding pays from 200 mJ a message on if silence saves half of all messages, as on dear. On cheap it never pays.",
-      "A mast: deciding pays on no radio here, however many messages silence saves.",
+      "Signs: filtering saves energy on every radio once it suppresses 1 % of all messages.",
+      "A network: filtering breaks even at 200 mJ per message if it suppresses half of all messages, as on dear. On cheap it never breaks even.",
+      "A mast: filtering saves energy on no radio here, however many messages it suppresses.",
       "A giant: the board’s processor (telosb) is too slow for that.",
     ]);
   });

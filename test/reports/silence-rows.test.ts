@@ -56,7 +56,7 @@ describe("the price of silence", () => {
 
   it("comes first in short: missed events, or what was never sent where those are undefined", () => {
     expect(labels(sample, "In short").at(-1)).toBe("missed events");
-    expect(labels(resultOf({}), "In short").at(-1)).toBe("windows passed in silence");
-    expect(labels(resultOf({ missedEvents: 0 }), "In short")).not.toContain("windows passed in silence");
+    expect(labels(resultOf({}), "In short").at(-1)).toBe("windows without a message");
+    expect(labels(resultOf({ missedEvents: 0 }), "In short")).not.toContain("windows without a message");
   });
 });

@@ -47,7 +47,7 @@ function dataOf({ across, up, cells }: SilenceMap): CsvTable {
 
 /** The map for those who do not see it. */
 function tableOf({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Html {
-  const caption = `How many times as long the first battery lasts with changes only, by ${x.title} and ${y.title}`;
+  const caption = `Gain in network lifetime from send-on-delta, by ${x.title} and ${y.title}`;
   const rows = y.steps.map((step, up) => {
     const own = x.steps.map((_, across) => cells.find((cell) => cell.across === across && cell.up === up));
     return html`<tr><th scope="row">${line(step)}</th>${own.map((cell) => html`<td>${cell === undefined ? "n/a" : factorWords(cell.factor)}</td>`)}</tr>`;

@@ -73,7 +73,7 @@ function lifeAnswer(often: Arm, changes: Arm): string | undefined {
   if (life === undefined) return undefined;
   const { one, other, worlds, isMore } = life;
   const [changed, usual] = [one, other].map((days) => yearsWords(days / DAYS_A_YEAR));
-  if (changed === usual) return `No: the first battery lasts ${usual} either way.`;
-  const figures = `if only changes are sent, the first battery lasts ${changed} instead of ${usual}`;
+  if (changed === usual) return `No: the network lifetime is ${usual} either way.`;
+  const figures = `with send-on-delta the network lifetime is ${changed} instead of ${usual}`;
   return isMore === 1 && one > other * (1 + WORTH) ? `Yes: ${figures}${sure(worlds)}.` : `Hardly: ${figures}.`;
 }

@@ -84,7 +84,7 @@ function missedWords(pair: Pair, broken: Broken | undefined): readonly string[] 
   const count = (amount: number) => (amount === 0 ? "none" : amount.toLocaleString("en"));
   const [own, old] = [now, before].map(({ missed, of }) => `${count(missed)} of ${count(of)}`);
   if (now.missed === before.missed && now.of === before.of) return [`alarms missed: ${own}, as before`];
-  const chance = !broken && mayBeChance(pair) ? ", which may be chance" : "";
+  const chance = !broken && mayBeChance(pair) ? ", which is not significant" : "";
   return [`alarms missed: ${now.of === before.of ? count(now.missed) : own} instead of ${old}${chance}`];
 }
 

@@ -127,7 +127,7 @@ class MissedAlarms {
 /** Explains below a map what only some protocols and some batteries show. */
 function noteOn(snapshot: Snapshot | undefined): string {
   const notes = [
-    snapshot?.phase === undefined ? "" : "Nodes of one colour wake in step.",
+    snapshot?.phase === undefined ? "" : "Nodes of one colour wake at the same phase.",
     snapshot?.charge.some((charge) => charge <= FULL) ? "The arc around a node is what its battery has left." : "",
   ];
   return notes.join(" ").trim();

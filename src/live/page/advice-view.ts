@@ -68,7 +68,7 @@ const TERMS: readonly Term[] = [
   [/\bResonance\b/, "Resonance", "nodes speak only when the meaning of what they measure changes."],
   [/\blisten (?:every|once)\b/, "Listen every …", "how often a radio wakes up to hear whether anybody sends."],
   [/\bpoll every\b/, "Poll every …", "how often a sleeping node asks whether there is a message for it."],
-  [/\bnetwork lifetime\b/, "Network lifetime", "the time until the first battery is empty."],
+  [/\bnetwork lifetime\b/, "Network lifetime", "the time to the first node death."],
   [/\bseeds?\b/, "Seed", "one repetition of a simulation, with its own random losses and timing."],
   [/\bshelf life\b/, "Shelf life", "the age at which a battery is spent, however little it had to give."],
   [

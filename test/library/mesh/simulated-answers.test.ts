@@ -117,6 +117,6 @@ describe("answers from simulated worlds", () => {
     const lasting = (...lives) =>
       answerTo("Does reporting less often help", [often, arm("changes", undefined, [1, 1], { lives })]);
     expect(lasting(600, 700)).toMatch(/^Yes: .* 1\.8 years instead of 300 days, in each of 2 seeds\.$/u);
-    expect(lasting(300, 300)).toBe("No: the first battery lasts 300 days either way.");
+    expect(lasting(300, 300)).toBe("No: the network lifetime is 300 days either way.");
   });
 });

@@ -32,7 +32,7 @@ describe("what a change changes", () => {
   test("is told in years and alarms, chance by its name", () => {
     const now = { amount: "2.1 years", firstBatteryDays: 767, alarms: alarms(0), missedRange: [0, 0.04] };
     expect(differenceWords(judged(now), judged({}))).toBe(
-      "the network lifetime is 2.1 years instead of 3.3 years; alarms missed: none instead of 1 of 93, which may be chance.",
+      "the network lifetime is 2.1 years instead of 3.3 years; alarms missed: none instead of 1 of 93, which is not significant.",
     );
     const many = { alarms: alarms(40), missedRange: [0.33, 0.53] };
     expect(differenceWords(judged(many), judged({}))).toBe(
@@ -44,7 +44,7 @@ describe("what a change changes", () => {
     const now = { alarms: alarms(7), missedRange: [0.02, 0.13], missedIn: [7, 7, 7, 7, 7, 7] };
     expect(differenceWords(judged(now), judged({}))).toMatch(/7 instead of 1 of 93\.$/);
     const few = { ...now, missedIn: [7, 7, 7, 7, 7, 1] };
-    expect(differenceWords(judged(few), judged({}))).toMatch(/which may be chance\.$/);
+    expect(differenceWords(judged(few), judged({}))).toMatch(/which is not significant\.$/);
   });
 
   test("calls equal what is no more than a twentieth apart, and leaves out what is not known", () => {

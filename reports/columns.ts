@@ -3,25 +3,25 @@ import type { Row } from "./row-maker.ts";
 import type { Comparison } from "./rows.ts";
 import { printable, widthOf } from "./text.ts";
 
-/** What stands before every column. */
+/** Space before each column. */
 export const GAP = "  ";
 
-/** A column: the values of one protocol, or their ratios to the reference. */
+/** One protocol's values, or its ratios to the reference. */
 export interface Column {
   readonly title: string;
   readonly cell: (row: Row) => string;
   readonly isRatio: boolean;
 }
 
-/** Columns side by side, with their widths; longer titles are cut. */
+/** Adjacent columns with their widths; longer titles are truncated. */
 export interface Block {
   readonly columns: readonly Column[];
   readonly widths: readonly number[];
 }
 
 /**
- * All columns in as few blocks as fit into `available` columns of text. A protocol and its ratio stay together, and where
- * there are several blocks, each begins with the reference, so that ratios can be read (unless not even three fit).
+ * Splits the columns into as few blocks as fit in `available` characters. A protocol stays next to its ratio, and each block repeats the
+ * reference if three columns fit.
  */
 export function columnBlocks(comparison: Comparison, available: number): readonly Block[] {
   const rows = comparison.sections.flatMap((section) => section.rows);
@@ -49,7 +49,7 @@ function columnsOf({ protocols, reference }: Comparison, index: number): readonl
   return [values, { title, cell: (row) => row.ratios[index]!, isRatio: true }];
 }
 
-/** What a column holds is never cut; titles share the room that is left, the shortest served first. */
+/** Cells are never truncated. Titles share the remaining width, narrowest first. */
 function blockOf(columns: readonly Column[], rows: readonly Row[], available: number): Block {
   const widths = columns.map((column) => cellsWidth(column, rows));
   let room = available - total(widths);
@@ -64,12 +64,12 @@ function blockOf(columns: readonly Column[], rows: readonly Row[], available: nu
   return { columns, widths };
 }
 
-/** The width of these columns with whole titles. */
+/** Width with full titles. */
 function used(columns: readonly Column[], rows: readonly Row[]): number {
   return total(columns.map((column) => Math.max(widthOf(column.title), cellsWidth(column, rows))));
 }
 
-/** The width of these columns were their titles cut to what they hold. */
+/** Width with titles truncated to their cells. */
 function least(columns: readonly Column[], rows: readonly Row[]): number {
   return total(columns.map((column) => cellsWidth(column, rows)));
 }

@@ -5,13 +5,13 @@ import type { Metrics } from "../src/experiment/result.ts";
 import type { Scale } from "./number.ts";
 import { ENERGY, type Pick, type Row, type Rows, share, TIME } from "./row-maker.ts";
 
-/** A row before it is drawn. */
+/** A row declared by a metric, before formatting. */
 interface Declared extends MetricRow {
   readonly metric: MetricName;
   readonly pick: Pick;
 }
 
-/** The rows of these metrics. The energies among them share a unit; so do the times of one metric. */
+/** Builds the rows that these metrics declare. All energies share one unit, as do the times of one metric. */
 export function declared(rows: Rows, ...metrics: readonly MetricName[]): readonly Row[] {
   const all = metrics.flatMap((metric) => (METRICS[metric].rows ?? []).flatMap((row) => declaredOf(rows, metric, row)));
   const scaled = (one: Declared, scales: readonly Scale[], others: readonly Declared[]) =>
@@ -34,7 +34,7 @@ export function declared(rows: Rows, ...metrics: readonly MetricName[]): readonl
   });
 }
 
-/** One row; of numbers by name, one for each name. */
+/** Returns one row, or one per name for a metric of named counts. */
 function declaredOf(rows: Rows, metric: MetricName, row: MetricRow): readonly Declared[] {
   const { at, per, label } = row;
   if (METRICS[metric].type !== "counts") {
@@ -43,7 +43,7 @@ function declaredOf(rows: Rows, metric: MetricName, row: MetricRow): readonly De
       per === undefined ? part : (metrics) => share(part(metrics), numberIn(metrics, per as MetricName));
     return [{ ...row, metric, pick }];
   }
-  // Stored results lack the metrics that were added since.
+  // Stored results may lack metrics added later.
   const counts = (metrics: Metrics) => (metrics[metric] ?? {}) as { readonly [name: string]: number };
   return rows.names(counts).map((name) => ({
     ...row,

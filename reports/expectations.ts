@@ -1,18 +1,18 @@
-/** What became of what a scenario expects, a sentence for each. */
+/** Formats the outcome of a scenario's expectations, one sentence each. */
 import type { CheckedExpectation, FoundValue, RunResult } from "../src/experiment/result.ts";
 import { type ExpectedOfArm, type StudyExpectation, worldsLeft } from "../src/verdict/expectations.ts";
 import { count, wholePercent } from "./number.ts";
 import { listWords, seedsWords } from "./protocols/words.ts";
 import type { SettingWords } from "./study/settings.ts";
 
-/** Digits of a value, unless it needs more; a number of JavaScript has at most so many. */
+/** Default and maximum number of significant digits. */
 const DIGITS = 3;
 const DIGITS_MAX = 17;
-/** So many groups of protocols that hold an expectation equally often are told, and so many names in each. */
+/** Limits on the groups listed (protocols with equal pass counts) and on the names per group. */
 const GROUPS_MAX = 3;
 const NAMES_MAX = 4;
 
-/** Of a run. Older results, and those of scenarios that expect nothing, have none. */
+/** Formats a run's expectations. Older results have none. */
 export function expectationLines({ expectations = [] }: Pick<RunResult, "expectations">): readonly string[] {
   return expectations.map((one) => {
     const values = Object.entries(one.protocols);
@@ -27,13 +27,13 @@ export function expectationLines({ expectations = [] }: Pick<RunResult, "expecta
 
 function valueWords({ value, why, isAtWorst }: FoundValue, { limit, unit }: CheckedExpectation): string {
   if (why !== undefined) return `not known, since ${why}`;
-  // What never ends is `null` in stored results.
+  // Stored results represent infinity as `null`.
   return value === null || !Number.isFinite(value)
     ? "without end"
     : `${besideLimit(value, limit)}${unit && ` ${unit}`}${isAtWorst ? " at worst" : ""}`;
 }
 
-/** A value with as many digits as show on which side of the limit it lies: 1.0003 is not 1. */
+/** Formats a value with enough digits to show which side of the limit it is on: 1.0003, not 1. */
 function besideLimit(value: number, limit: number): string {
   if (Number.isInteger(value)) return count(value);
   const side = Math.sign(value - limit);
@@ -46,7 +46,10 @@ function besideLimit(value: number, limit: number): string {
 
 const OUTCOMES = { met: "Met", "not met": "Not met", open: "Not certain yet" } as const;
 
-/** Of a study. @param words says swept settings */
+/**
+ * Formats a study's expectations.
+ * @param words formatter of swept settings
+ */
 export function studyExpectationLines(
   expectations: readonly StudyExpectation[],
   words: Pick<SettingWords, "list">,

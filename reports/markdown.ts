@@ -1,11 +1,11 @@
-/** A result as Markdown: for an issue, a wiki or a paper's notes. */
+/** Formats a run's result as Markdown. */
 import type { RunResult } from "../src/experiment/result.ts";
 import { markdownText } from "./answer/markdown.ts";
 import { notesOf } from "./notes.ts";
 import type { Row } from "./row-maker.ts";
 import { type Comparison, compare } from "./rows.ts";
 
-/** Notes on the settings, every metric, digests and assumptions, ending with a newline. */
+/** Returns the notes on settings, all metrics, digests and assumptions, with a final newline. */
 export function metricsMarkdown(result: RunResult): string {
   const comparison = compare(result);
   const protocols = Object.entries(result.protocols);

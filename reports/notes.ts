@@ -1,9 +1,9 @@
-/** What stands beside the figures of a run: what was run, what the settings mean, and warnings. */
+/** Text that accompanies a run's figures: summary, notes on settings and warnings. */
 import type { RunResult } from "../src/experiment/result.ts";
 import { count, duration } from "./number.ts";
 import { printable } from "./text.ts";
 
-/** The notes as sentences that begin with whom they are about; what several protocols share is said once. */
+/** Returns each distinct note once, prefixed by the protocols it applies to. */
 export function notesOf({ protocols }: RunResult): readonly string[] {
   const namesByNote = new Map<string, string[]>();
   for (const [name, { notes }] of Object.entries(protocols)) {
@@ -12,7 +12,7 @@ export function notesOf({ protocols }: RunResult): readonly string[] {
   return [...namesByNote].map(([note, names]) => `${names.join(", ")}: ${note}`);
 }
 
-/** The warnings; what is said of several protocols in the same words is said once. */
+/** Returns the warnings, merging those that are identical for several protocols. */
 export function warningsOf({ protocols, warnings }: RunResult): readonly string[] {
   const namesByRest = new Map<string, string[]>();
   for (const warning of warnings) {
@@ -24,7 +24,7 @@ export function warningsOf({ protocols, warnings }: RunResult): readonly string[
   return [...namesByRest].map(([rest, names]) => (names.length === 0 ? rest : `${names.join(", ")}: ${rest}`));
 }
 
-/** Seed, size, length and version of a run. */
+/** Returns the seed, node count, duration and version of a run. */
 export function factsOf(result: RunResult): readonly string[] {
   return [
     `seed ${printable(result.seed)}`,

@@ -1,29 +1,28 @@
-/** What a comparison shows: the rows, group by group, before anyone decides how to draw them. */
+/** The sections and rows of a protocol comparison, independent of the output format. */
 import type { MetricName } from "../src/experiment/metrics/catalogue.ts";
 import type { Life, Metrics, RunResult } from "../src/experiment/result.ts";
 import { declared } from "./declared-rows.ts";
 import { count, NOT_AVAILABLE } from "./number.ts";
 import { ENERGY, type Row, Rows, share } from "./row-maker.ts";
 
-/** Protocols side by side. */
 export interface Comparison {
   readonly protocols: readonly string[];
-  /** Position of the protocol that ratios refer to. */
+  /** Index of the protocol that ratios refer to. */
   readonly reference: number;
   readonly sections: readonly Section[];
 }
 
-/** Protocols that ratios refer to where they are present, the first of them first. */
+/** Reference protocols for ratios, in order of preference. */
 const USUAL_REFERENCES = ["mqtt", "send-all"];
 
-/** The comparison of all protocols of a result. */
+/** Builds the comparison of all protocols in a result. */
 export function compare(result: RunResult): Comparison {
   const protocols = Object.keys(result.protocols);
   const metrics = protocols.map((name) => result.protocols[name]!.metrics);
   const usual = USUAL_REFERENCES.map((name) => protocols.indexOf(name)).find((index) => index >= 0);
   const reference = usual ?? 0;
   const rows = new Rows(metrics, reference);
-  /** A section for metrics that only some scenarios have; none where no protocol has any of them. */
+  /** Omitted if no protocol has any of these metrics. */
   const ifKnown = (title: string, ...names: readonly MetricName[]): readonly Section[] => {
     const told = rows.defined(declared(rows, ...names));
     return told.length === 0 ? [] : [{ title, rows: told }];
@@ -53,7 +52,6 @@ export function compare(result: RunResult): Comparison {
   return { protocols, reference, sections: [inShort(rows), ...sections] };
 }
 
-/** What most readers look for. */
 function inShort(rows: Rows): Section {
   return {
     title: "In short",
@@ -69,13 +67,13 @@ function inShort(rows: Rows): Section {
   };
 }
 
-/** What the audience missed; where it cannot be told, what was never sent. */
+/** Events that the sinks missed or, if unknown, anomalous windows that were never reported. */
 function missedInShort(rows: Rows): readonly Row[] {
   const missed = rows.defined([rows.events("missed events", (m) => m.missedEvents)]);
   return missed.length > 0 ? missed : [rows.events("windows without a message", (m) => m.missedAnomalousWindows)];
 }
 
-/** Facts that other rows tell already. */
+/** Counters that other rows already cover. */
 const TOLD_ELSEWHERE = [
   "alignment-error",
   "duplicate",
@@ -118,9 +116,9 @@ function delivery(rows: Rows): Section {
       ...declared(rows, "deliveries", "expectedDeliveries", "deliveryRatio"),
       ...declared(rows, "membersReached").map((row) => ({ ...row, label: `${row.label} of ${count(members)}` })),
       ...declared(rows, "latencyS"),
-      // Without time at the source, all latency is the network's.
+      // Without encoding latency, the breakdown adds nothing.
       ...(rows.metrics.some((m) => (m.encodingLatencyS?.max ?? 0) > 0) ? declared(rows, ...LATENCY_PARTS) : []),
-      // To one member, a message spreads as long as it takes.
+      // With one sink, the spread time equals the latency.
       ...(members === 1 ? [] : declared(rows, "spreadS")),
       ...declared(rows, "hops"),
       ...rows.defined(declared(rows, "roundingError")),
@@ -131,7 +129,7 @@ function delivery(rows: Rows): Section {
 function energy(rows: Rows): Section {
   return {
     title: "Energy of battery-powered nodes",
-    // Of sensors and other parts only where there are any.
+    // Omits the rows of peripherals if there are none.
     rows: rows.defined(
       declared(rows, "energyJ", "energyWithoutIdleListeningJ", "energyByStateJ", "acceleratorJ", "acceleratorShare"),
     ),
@@ -143,7 +141,7 @@ function life(rows: Rows, nodes: number): Section {
   return {
     title: "Battery life (* were idle listening free)",
     rows: [
-      // A tenth of few nodes is the first of them.
+      // With up to ten nodes, the first 10 % is the first node.
       ...(nodes <= 10 ? lives.filter(({ label }) => !label.startsWith("10 %")) : lives),
       rows.text("seen or projected", (m) => knownHow(m.lifeDays)),
       ...(rows.metrics.some((m) => atShelfLife(m) !== "no") ? [rows.text("at shelf life", atShelfLife)] : []),
@@ -152,14 +150,14 @@ function life(rows: Rows, nodes: number): Section {
   };
 }
 
-/** Only where nodes have to join a network, or to come to understand each other, first. */
+/** Present only if nodes must first join a network or align their encoders. */
 function settingUp(rows: Rows): readonly Section[] {
   if (rows.metrics.every((m) => m.setUp.frames === 0 && !m.alignmentS && !m.joinS)) return [];
   const told = rows.defined(declared(rows, "setUp", "alignmentS", "alignmentResidual", "joinS", "unjoined"));
   return [{ title: "Set-up: joins, handshakes, anchors and probes", rows: told }];
 }
 
-/** Whether a life ends with the battery's shelf life: with the charge that is drawn, or only were idle listening free. */
+/** Whether shelf life limits the lifetime: actually, or only if idle listening were free. */
 function atShelfLife({ lifeDays, lifeWithoutIdleListeningDays }: Metrics): string {
   if (lifeDays?.atShelfLife) return "yes";
   return lifeWithoutIdleListeningDays?.atShelfLife ? "only *" : "no";
@@ -170,7 +168,7 @@ function knownHow(life: Life | null): string {
   return life.projected ? "projected" : "seen";
 }
 
-/** What was not sent, what was not noticed, and how old and how wrong beliefs were; rows that no protocol defines are left out. */
+/** Cost of suppression: unsent anomalies, missed events, and age and error of the sinks' estimates. */
 function silence(rows: Rows): Section {
   return { title: "Cost of suppression", rows: [...atTheSource(rows), ...rows.defined(atTheAudience(rows))] };
 }
@@ -189,7 +187,6 @@ function atTheAudience(rows: Rows): readonly Row[] {
   return declared(rows, ...events, ...beliefs, ...deaths);
 }
 
-/** A part of a comparison. */
 export interface Section {
   readonly title: string;
   readonly rows: readonly Row[];

@@ -1,4 +1,4 @@
-/** A result as a table for terminals: protocols side by side, ratios to one of them. */
+/** Formats a run's result as a terminal table: protocols side by side, with ratios to a reference. */
 import type { RunResult } from "../src/experiment/result.ts";
 import { type Column, columnBlocks, GAP } from "./columns.ts";
 import { notesOf } from "./notes.ts";
@@ -7,11 +7,11 @@ import type { Row } from "./row-maker.ts";
 import { type Comparison, compare } from "./rows.ts";
 import { cut, padEnd, padStart, printable, type Style, type TableOptions, terminalOf, widthOf, wrap } from "./text.ts";
 
-/** Below this nothing readable fits; wider lines are then left to the terminal. */
+/** On narrower terminals, lines are left to wrap. */
 const NARROWEST = 40;
 const WIDEST = 160;
 
-/** Notes on the settings, every metric, digests and assumptions, ending with a newline. */
+/** Returns the notes on settings, all metrics, digests and assumptions, with a final newline. */
 export function metricsText(result: RunResult, options: TableOptions = {}): string {
   const { width: wanted, style } = terminalOf(options);
   const width = Math.min(Math.max(wanted, NARROWEST), WIDEST);

@@ -1,12 +1,10 @@
-/** Text for terminals: wrapping, padding, colour. */
+/** Terminal text: wrapping, padding, colour and tables. */
 
-/** Whether and how to colour. */
 export interface Style {
   readonly bold: (text: string) => string;
   readonly dim: (text: string) => string;
 }
 
-/** No colour at all. */
 export const PLAIN: Style = { bold: (text) => text, dim: (text) => text };
 /** ECMA-48 select graphic rendition. */
 export const COLOURED: Style = {
@@ -14,39 +12,39 @@ export const COLOURED: Style = {
   dim: (text) => `\u001b[2m${text}\u001b[22m`,
 };
 
-/** How to draw. */
+/** Terminal output options. */
 export interface TableOptions {
-  /** Columns of the terminal, by default 100. Where not all protocols fit side by side, the table goes on below. */
+  /** Terminal width in columns. Default: 100. Protocols that do not fit continue in another block below. */
   readonly width?: number;
-  /** Whether to mark titles and ratios by ANSI escape sequences; by default not. */
+  /** Whether to style titles and ratios with ANSI escape sequences. Default: false. */
   readonly colour?: boolean;
 }
 
-/** Of a terminal that tells none. Sentences are never wider: they would be hard to read. */
+/** Also the maximum width of prose, for readability. */
 const WIDTH = 100;
 
-/** A terminal's width and style, and sentences as its lines. */
+/** Returns the width, style and prose wrapper for these options. */
 export function terminalOf({ width = WIDTH, colour = false }: TableOptions = {}) {
   const prose = (text: string) => proseLines(text, "", width);
   return { width, style: colour ? COLOURED : PLAIN, prose };
 }
 
-/** Sentences that may hold a user's text, as {@link wrap} breaks them. */
+/** Sanitises and wraps text that may contain user input. */
 export function proseLines(text: string, indent = "", width = WIDTH): readonly string[] {
   return wrap(printable(text), Math.min(width, WIDTH), indent);
 }
 
-/** Text from a scenario without control characters, so that a title cannot steer the terminal. */
+/** Removes control characters, so that scenario text cannot inject terminal commands. */
 export function printable(text: string): string {
   return text.replace(/\p{Cc}+/gu, " ").trim();
 }
 
-/** Columns that a text takes; the texts of a result are made of characters one column wide. */
+/** Returns the width in columns, assuming one column per code point. */
 export function widthOf(text: string): number {
   return [...text].length;
 }
 
-/** A text cut to a width, with an ellipsis where something is missing. */
+/** Truncates a text to a width, with an ellipsis. */
 export function cut(text: string, width: number): string {
   const characters = [...text];
   return characters.length <= width ? text : `${characters.slice(0, Math.max(0, width - 1)).join("")}…`;
@@ -60,7 +58,7 @@ export function padEnd(text: string, width: number): string {
   return text + " ".repeat(Math.max(0, width - widthOf(text)));
 }
 
-/** A sentence on lines of at most `width` columns; lines after the first begin with `indent`. Longer words stay whole. */
+/** Word-wraps text to `width` columns, indenting continuation lines. Long words are not split. */
 export function wrap(text: string, width: number, indent = ""): readonly string[] {
   const lines: string[] = [];
   let line = "";
@@ -74,8 +72,8 @@ export function wrap(text: string, width: number, indent = ""): readonly string[
 }
 
 /**
- * The lines of a table whose columns are as wide as their widest cell, two spaces apart.
- * @param isRight whether a column is aligned on the right, as numbers are
+ * Lays out a table with columns as wide as their widest cell, two spaces apart.
+ * @param isRight whether a column is right-aligned
  */
 export function alignedLines(
   rows: readonly (readonly string[])[],
@@ -86,15 +84,18 @@ export function alignedLines(
   return rows.map((row) => row.map(padded).join("  ").trimEnd());
 }
 
-/** One quantity of every row of a table. */
+/** A column of a terminal table. */
 export interface ColumnOf<Row> {
   readonly title: string;
-  /** Whether it holds words rather than numbers. */
+  /** Left-aligns the column. */
   readonly isText?: true;
   readonly cell: (row: Row) => string;
 }
 
-/** The lines of a table, its titles first. @param mark sets these apart */
+/**
+ * Lays out a table with a header line.
+ * @param mark styles the header
+ */
 export function columnLines<Row>(columns: readonly ColumnOf<Row>[], rows: readonly Row[], mark: Style["bold"]) {
   const cells = rows.map((row) => columns.map(({ cell }) => printable(cell(row))));
   const [titles, ...lines] = alignedLines([columns.map(({ title }) => title), ...cells], (i) => !columns[i]!.isText);

@@ -1,16 +1,16 @@
 /**
- * Numbers of many nodes, eight side by side for each: what is read of a node together then takes one line of the cache,
- * where with a column for each number it takes eight. In fields of 100,000 nodes no cache near the processor holds them.
+ * Cache-aligned per-node storage: a node's eight numbers share one cache line, where separate columns would touch eight. This matters at
+ * 100,000 nodes, which exceed the CPU's near caches.
  */
 
-/** A node's numbers begin at its own number shifted by this. */
+/** A node's numbers start at index `node << LINE_BITS`. */
 export const LINE_BITS = 3;
 const LINE_NUMBERS = 8;
 const NUMBER_BYTES = 8;
-/** Bytes before the first line: large blocks of glibc begin 16 into a page. */
+/** Aligns the first line: glibc's large blocks start 16 bytes into a page. */
 const PADDING = 48;
 
-/** Eight numbers for each node, or as many as are asked for, zeros. Integers may lie in them by a view of the same bytes. */
+/** Allocates `numbers` zeroed doubles per node. Integers can be stored through a view of the same buffer. */
 export function cacheLines(nodes: number, numbers = LINE_NUMBERS): Float64Array<ArrayBuffer> {
   return new Float64Array(new ArrayBuffer(PADDING + nodes * numbers * NUMBER_BYTES), PADDING);
 }

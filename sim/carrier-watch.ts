@@ -1,14 +1,14 @@
-/** Passes a carrier's events on: to the network above it, to observers, and to the batteries. */
+/** Forwards link-layer events to the network layer, the observers and the batteries. */
 import type { Address, SendOutcome } from "./host.ts";
 import type { CarrierListener, FrameReceiver } from "./net/carrier.ts";
 import type { FrameOutcome } from "./net/outcome.ts";
 import type { Watch } from "./watch.ts";
 
-/** (A class, because what each world makes anew as an object of functions, the engine looks up at each call.) */
+/** Subscriber to load changes. The dispatcher is a class because V8 cannot cache calls into a per-world object of closures. */
 type LoadListener = Pick<CarrierListener, "beforeLoadChange" | "afterLoadChange">;
 
 export class CarrierWatch implements CarrierListener {
-  /** The network above: built with its carrier, so it is named afterwards, and before the first frame. */
+  /** Constructed after its link layer, so it is assigned later, before the first frame. */
   network: FrameReceiver | undefined = undefined;
   private readonly watch: Watch;
   private readonly load: LoadListener;

@@ -1,16 +1,13 @@
 /**
- * The digest of a run: 64 bits over everything that can be observed.
- *
- * Each node has a chain: every observable that concerns it is absorbed in the order in which that node sees it. Chains are
- * combined by addition, so the order in which different nodes act at one instant does not matter, and a node added
- * elsewhere changes no other chain. Each window of time has a sum of the chain values reached within it, so that two runs
- * can be bisected to the first window that differs.
- *
- * The mixing is that of MurmurHash3 (A. Appleby, public domain), once for each of two 32-bit lanes with different starts.
+ * Run digest: a 64-bit hash of all observable events.
+ * Each node has a hash chain of its events, in the order in which it sees them. Chains are combined by addition, so the order of different
+ * nodes within an instant is irrelevant, and adding a node changes no other chain. A sum of chain values per time window lets two runs be
+ * bisected to their first difference.
+ * Mixing follows MurmurHash3 (A. Appleby, public domain), in two 32-bit lanes with different seeds.
  */
 import type { Keys } from "./base/keys.ts";
 
-/** What an absorbed observable is. */
+/** Kinds of hashed events. */
 export const OBSERVED = {
   boot: 1,
   death: 2,
@@ -21,21 +18,21 @@ export const OBSERVED = {
 } as const;
 
 const KINDS = 1 + Math.max(...Object.values(OBSERVED));
-/** 0xe6546b64 as a signed word: as an unsigned one it would be a double to the engine. */
+/** 0xe6546b64 as a signed integer; V8 would store the unsigned value as a double. */
 const ADDEND = -430675100;
 const TWO_POW_32 = 4294967296;
 
 export class Digest {
-  /** The chain of each node: its low word, then its high one. */
+  /** Each node's chain: low word, then high word. */
   private readonly chains: Int32Array;
   private readonly windowLow: Int32Array;
   private readonly windowHigh: Int32Array;
   private readonly windowUs: number;
-  /** When the last observable happened, and what follows from that: many happen at one instant. */
-  private atUs = -0.5; // a fraction, so that the engine lays it out as a double for good
+  /** Time of the last event. Values derived from it are cached, since many events share an instant. */
+  private atUs = -0.5; // fractional, so that V8 stores the field as a double from the start
   private instant = 0;
   private highWord = -1;
-  /** The words of kinds of observable, which the high word of the time is part of. */
+  /** Scrambled word of each event kind, which includes the high word of the time. */
   private readonly kinds = new Int32Array(KINDS);
   private window = 0;
 
@@ -47,7 +44,7 @@ export class Digest {
     this.windowHigh = new Int32Array(windows);
   }
 
-  /** Absorbs one observable of a node; `what` says what it is, the three words are its content. */
+  /** Hashes one event, with content `x`, `y`, `z`, into a node's chain. */
   absorb(node: number, timeUs: number, what: number, x: number, y: number, z: number): void {
     if (timeUs !== this.atUs) {
       this.atUs = timeUs;
@@ -56,7 +53,7 @@ export class Digest {
     this.chain(node, this.kinds[what], scramble(x), scramble(y), scramble(z));
   }
 
-  /** Absorbs one observable of each of the first `count` of these nodes; the second word of its content is its own, the third 0. */
+  /** Like `absorb` for the first `count` nodes, each with content `x`, `ys[i]`, 0. */
   absorbEach(nodes: Int32Array, count: number, timeUs: number, what: number, x: number, ys: Int32Array): void {
     if (timeUs !== this.atUs) {
       this.atUs = timeUs;
@@ -68,9 +65,8 @@ export class Digest {
   }
 
   /**
-   * Stirs scrambled words into both lanes of a node's chain, in the opposite order into the second. The most frequent thing
-   * that a run does: written out, because the engine looks up each function that it calls, and takes no double, which would
-   * be allocated.
+   * Mixes scrambled words into both lanes, in reverse order for the second. This is the hottest path of a run: it is inlined by hand to
+   * avoid call lookups, and takes no doubles, which would be boxed.
    */
   private chain(node: number, kind: number, first: number, second: number, third: number): void {
     const { chains, instant, window, windowLow, windowHigh } = this;
@@ -140,9 +136,9 @@ export class Digest {
   }
 }
 
-/** A 32-bit hash of bytes, for frames on air. */
+/** Computes a 32-bit hash of a frame's bytes. */
 export function hashBytes(bytes: Uint8Array): number {
-  const length = bytes.length | 0; // what a length may be is a double to the engine, and so were the hash that begins with it
+  const length = bytes.length | 0; // without `| 0`, V8 would treat the length, and hence the hash, as a double
   let hash = length;
   let index = 0;
   for (; index < length - 3; index += 4) {

@@ -1,16 +1,16 @@
-/** The interface of an observer. Observers change nothing: the digest is the same with any set of them. */
+/** Observer interface. Observers are passive: the digest does not depend on them. */
 import type { Fact } from "./host.ts";
 import type { FrameOutcome } from "./net/outcome.ts";
 
-/** Reactions to what can be observed; each may be absent. Times are µs of the run. */
+/** Optional callbacks for observable events. Times are simulation time in µs. */
 export interface Observer {
   booted?(node: number, atUs: number): void;
   died?(node: number, atUs: number): void;
   /**
    * A transmission begins.
-   * @param onAirBytes bytes with the headers of every layer
-   * @param to the addressee, or −1 for a broadcast
-   * @param bytes those of the frame now: later others may lie there, so whoever keeps them copies them
+   * @param onAirBytes including the headers of all layers
+   * @param to the destination, or −1 for a broadcast
+   * @param bytes a reused buffer; copy it to keep it
    */
   frameOnAir?(
     node: number,
@@ -20,12 +20,12 @@ export interface Observer {
     to: number,
     bytes: Uint8Array,
   ): void;
-  /** So many copies of a transmission went out after the first, while receivers slept. */
+  /** A transmission was repeated `copies` more times, to reach sleeping receivers. */
   copiesOnAir?(node: number, startUs: number, copies: number, airtimeUs: number, atUs: number): void;
-  /** What became of a frame at one receiver, or (where it never got on the air) at its own sender. */
+  /** Outcome of a frame at one receiver, or at its sender if it was never transmitted. */
   frameOutcome?(receiver: number, transmitter: number, atUs: number, outcome: FrameOutcome): void;
   published?(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void;
-  /** @param perSample by how much the value is believed to go on changing with every sample; 0: it stays */
+  /** @param perSample predicted change of the value per sample */
   delivered?(
     node: number,
     origin: string,
@@ -35,18 +35,19 @@ export interface Observer {
     atUs: number,
     perSample: number,
   ): void;
-  /** A packet of the node `from` came to the node that it was sent to over routes, as acknowledgements and keep-alives do. */
+  /** A routed packet, including ACKs and keep-alives, reached its destination. */
   packetArrived?(node: number, from: number, atUs: number): void;
-  /** A broker says that the node `origin` is connected, or was lost. */
+  /** A broker reported that `origin` has connected or was lost. */
   toldOfConnection?(node: number, origin: string, isConnected: boolean, atUs: number): void;
   /**
-   * @param amount what the fact is about, where it says so
-   * @param limit with what that was compared, where it was
+   * A counter was incremented.
+   * @param amount the associated value, if any
+   * @param limit the threshold that it was compared with, if any
    */
   noted?(node: number, fact: Fact, atUs: number, amount?: number, limit?: number): void;
   /**
-   * A node says in which rhythm it lives: a beat at `beatUs`, and one every `periodUs`, both of the run and not whole.
-   * @param guardUs how far its neighbours' beats are at most, by what it says; `undefined` where it does not say
+   * A node declared its wake-up schedule, in simulation time (not rounded).
+   * @param guardUs its declared bound on the offset of neighbours' beats, if any
    */
   keptRhythm?(node: number, beatUs: number, periodUs: number, guardUs: number | undefined, atUs: number): void;
 }

@@ -1,4 +1,4 @@
-/** Passes everything observable in a run to the digest and to observers. Neither can change it. */
+/** Forwards a run's observable events to the digest and the observers, neither of which can affect the run. */
 import type { Keys } from "./base/keys.ts";
 import type { NameIndex } from "./base/name-index.ts";
 import { type Digest, hashBytes, OBSERVED } from "./digest.ts";
@@ -13,24 +13,24 @@ const TWO_POW_32 = 4294967296;
 const OUTCOME_NUMBER = new Map(FRAME_OUTCOMES.map((outcome, number) => [outcome, number]));
 const RECEIVED = 0;
 const TO_ALL_WORD = -1;
-/** Of longer frames the beginning counts: only messages on local networks are longer, and the digest has their length besides. */
+/** Only this prefix of a frame is hashed, along with its length. Only messages on local networks are longer. */
 const HASHED_BYTES = 65_536;
 
-/** An observer that has this reaction. */
+/** An observer that implements callback `K`. */
 type Reaction<K extends keyof Observer> = Observer & Required<Pick<Observer, K>>;
 
 export class Watch {
-  /** What messages said that tell no time. */
+  /** Values sent in messages that have no timestamp. */
   readonly said = new SaidValues();
   readonly digest: Digest;
-  /** Left out where nobody watches for it. */
+  /** `undefined` if no observer subscribes. */
   readonly packetArrived: ((node: number, from: number | undefined) => void) | undefined;
   private readonly kernel: Pick<Kernel, "nowUs">;
-  /** A word that stands for each node, whatever its position. */
+  /** A hash word per node, independent of its index. */
   private readonly nodeWords: Int32Array;
   private readonly indexByName: NameIndex;
   private readonly observers: readonly Observer[];
-  /** Those who watch what happens most. */
+  /** Subscribers to the most frequent events. */
   private readonly watchers: {
     readonly frameOnAir: readonly Reaction<"frameOnAir">[];
     readonly frameOutcome: readonly Reaction<"frameOutcome">[];
@@ -103,7 +103,7 @@ export class Watch {
     for (let i = 0; i < watchers.length; i++) watchers[i].frameOutcome(receiver, transmitter, nowUs, outcome);
   }
 
-  /** The same at the first `count` of these receivers; outcomes are numbers. */
+  /** Bulk `frameOutcome` for the first `count` receivers, with numeric outcomes. */
   frameOutcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void {
     const { nowUs } = this.kernel;
     const word = this.nodeWords[transmitter];
@@ -138,12 +138,12 @@ export class Watch {
       watchers[i].delivered(node, origin, timestampMs, value, hops, nowUs, perSample);
   }
 
-  /** What follows from a rhythm, frames heard or missed, is in the digest; the rhythm itself is for those who watch. */
+  /** Not hashed: its effects (frames received or missed) already are. */
   keptRhythm(node: number, beatUs: number, periodUs: number, guardUs: number | undefined): void {
     for (const observer of this.observers) observer.keptRhythm?.(node, beatUs, periodUs, guardUs, this.kernel.nowUs);
   }
 
-  /** The broker's message is in the digest already, as frames; what it means is for those who watch. */
+  /** Not hashed: the broker's frames already are. */
   toldOfConnection(node: number, origin: string, isConnected: boolean): void {
     const { nowUs } = this.kernel;
     for (const observer of this.observers) observer.toldOfConnection?.(node, origin, isConnected, nowUs);
@@ -154,7 +154,7 @@ export class Watch {
     for (let i = 0; i < watchers.length; i++) watchers[i].noted(node, fact, this.kernel.nowUs, amount, limit);
   }
 
-  /** The word of whoever a message comes from: in a flood many receive it in a row. */
+  /** Caches the last origin, since a flood causes many deliveries in a row. */
   private wordOf(origin: string): number {
     if (this.originAsked !== origin) {
       const from = this.indexByName.get(origin);
@@ -164,7 +164,7 @@ export class Watch {
     return this.originWord;
   }
 
-  /** A broadcast over links is the same frame several times in a row; at another instant other bytes may lie there. */
+  /** Cached per instant: a broadcast over links repeats the same frame, but its buffer may be reused later. */
   private hashOf(frame: Uint8Array): number {
     const { nowUs } = this.kernel;
     if (this.hashedFrame !== frame || this.hashedUs !== nowUs) {

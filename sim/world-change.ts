@@ -1,31 +1,31 @@
-/** A change of the world at an instant of the run. */
+/** Scheduled changes to a running world: seed, protocol or faults. */
 
 import type { WorldFault } from "./faults/fault.ts";
 import { eventsOf, type FaultEvent } from "./faults/fault-events.ts";
 import type { Protocol } from "./host.ts";
 
-/** A change comes before any event of its instant: the events before it are those of a run without it. */
+/** A change applies before all events at its instant, so earlier events match a run without it. */
 export interface WorldChange {
-  /** µs of the run. */
+  /** Simulation time. */
   readonly atUs: number;
   /**
-   * What is drawn from then on comes from this seed: losses, delays, receptions, back-off, the nodes' own streams. What was
-   * drawn before stays: frames under way over links, timers, and when a radio wakes up to listen.
+   * New seed for all later draws: losses, delays, receptions, back-off and the nodes' streams. Earlier draws remain: frames in flight over
+   * links, timers and radio wake-up times.
    */
   readonly seed?: string;
   /**
-   * What the nodes run from then on, each going on in the state in which it was ({@link Protocol.restore}). It asks as much
-   * of the processor for a sample as the protocol before.
+   * New protocol, restored from each node's current state ({@link Protocol.restore}). Its work per sample must equal the previous
+   * protocol's.
    */
   readonly protocol?: Protocol;
-  /** A fault begins, or is over. */
+  /** The start or end of a fault. */
   readonly event?: FaultEvent;
 }
 
 /**
- * Changes and faults in the order of time, as a list of one's own; of one instant, faults come first.
- * @throws RangeError where changes are not in that order, or a protocol asks for other work on samples than the first one:
- *   how long processors computed would not be a closed form of the samples any more
+ * Merges changes and faults into a new list sorted by time, faults first within an instant.
+ * @throws RangeError if the changes are unsorted or a protocol's work per sample differs, which would break the closed form of processor
+ * time
  */
 export function changesFor(
   { sampleWork }: Protocol,

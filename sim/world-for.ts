@@ -1,4 +1,4 @@
-/** A world as a protocol finds it: the same for all, but where it drives a radio that lets it, and brings rules of its own. */
+/** Adapts a world specification to one protocol's accelerator, firmware and radio mode. */
 import type { Processor } from "../models/accelerator/processor.ts";
 import type { Board } from "../models/board/board.ts";
 import { type ProcessorSleep, underFirmware } from "../models/board/under-firmware.ts";
@@ -6,13 +6,13 @@ import type { Protocol } from "./host.ts";
 import { type MediumSpec, radioNamed } from "./radio/media.ts";
 import type { NodeSpec, WorldSpec } from "./world-spec.ts";
 
-/** A protocol, and the hardware that its scenario gives it alone. */
+/** A protocol with the hardware that the scenario assigns only to it. */
 export interface EquippedProtocol extends Protocol {
-  /** The accelerator of sensing nodes with this board, in place of the world's; left out: they keep theirs. */
+  /** Returns the accelerator for sensing nodes with this board, replacing the world's. */
   readonly acceleratorOn?: ((board: Board) => Processor | undefined) | undefined;
 }
 
-/** The same nodes with a protocol's own accelerator, where it has one. Gateways never have any. */
+/** Returns the nodes with a protocol's own accelerator, if it has one. Gateways get none. */
 export function withAccelerator(
   nodes: readonly NodeSpec[],
   acceleratorOn: EquippedProtocol["acceleratorOn"],
@@ -27,9 +27,9 @@ export function withAccelerator(
 }
 
 /**
- * Protocols for LoRaWAN find its devices and gateways where others make up a mesh; those that drive the radio encrypt their
- * frames themselves, and boards draw what they do under the protocol's firmware, or the radio's usual one.
- * @throws RadioError where the region does not allow such radios
+ * Returns the world as a protocol runs in it. LoRaWAN protocols get devices and gateways instead of a mesh, protocols that drive the radio
+ * do their own encryption, and boards draw the currents of the protocol's (or the radio's default) firmware.
+ * @throws RadioError if the region does not allow such radios
  */
 export function worldFor(
   given: WorldSpec,
@@ -48,7 +48,7 @@ export function worldFor(
   }
   const isSecured = spec.security !== undefined && spec.security !== "none";
   const server = usesLorawan === true ? radio.server : undefined;
-  // A radio's server has the radio's own media.
+  // A radio's server always returns one of that radio's media.
   const served = server?.mediumOf(spec.medium) ?? spec.medium;
   const medium = ((firmware && radio.underFirmware?.(served, firmware)) ?? served) as MediumSpec;
   const nodes = firmware === undefined ? spec.nodes : withFirmware(spec.nodes, firmware);
@@ -56,7 +56,7 @@ export function worldFor(
   return { ...spec, security: "none", medium, nodes };
 }
 
-/** A processor that never sleeps does not stay awake for a message: that is in the current while it listens. */
+/** Without light sleep, the per-message awake charge is dropped: the receive current already includes it. */
 function withFirmware(nodes: readonly NodeSpec[], firmware: NonNullable<Protocol["firmware"]>): readonly NodeSpec[] {
   const known = new Map<ProcessorSleep, Map<Board, Board>>();
   return nodes.map((node) => {

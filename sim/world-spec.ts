@@ -1,4 +1,4 @@
-/** A world as plain data and models: everything that a run needs, and nothing about any particular protocol. */
+/** Specification of a world: everything that a run needs, independent of the protocol. */
 
 import type { Processor } from "../models/accelerator/processor.ts";
 import type { BatteryModel } from "../models/battery/battery.ts";
@@ -11,58 +11,55 @@ import type { WorldFault } from "./faults/fault.ts";
 import type { MediumSpec } from "./radio/media.ts";
 import type { Trace } from "./trace/trace.ts";
 
-/** One node of the world. */
 export interface NodeSpec {
-  /** Stable name: chance and the digest are keyed by it, never by the position in the list. */
+  /** Stable name. RNG streams and the digest are keyed by it, never by the index. */
   readonly name: string;
   readonly isGateway: boolean;
-  /** Whether it passes nothing on for others, whatever the protocol; left out: it does. */
+  /** Whether the node never forwards, regardless of the protocol. Default: false. */
   readonly isLeaf?: boolean;
   readonly board: Board;
-  /** Does the encoders' work; left out: the board's own processor. */
+  /** Runs the encoder's work. Default: the board's processor. */
   readonly accelerator?: Processor | undefined;
-  /** What else draws from the battery; left out: nothing. */
+  /** Peripherals that draw from the battery. */
   readonly parts?: readonly Draw[] | undefined;
-  /** What its processor draws around each message of its own, beside the work that is modelled; left out: nothing. */
+  /** Extra processor draw around each message that the node originates, beyond the modelled work. */
   readonly awake?: SampleDraw | undefined;
   /** `undefined`: mains-powered. */
   readonly battery: BatteryModel | undefined;
-  /** Charges the battery, and brings the node back when it was empty; left out: nothing does. */
+  /** Charges the battery, and restarts the node after depletion. */
   readonly panel?: Panel | undefined;
-  /** `undefined`: the node has no sensor. */
+  /** `undefined`: no sensor. */
   readonly sensor: SensorSeries | undefined;
-  /** When the node boots, µs of the run. */
+  /** Simulation time of the boot. */
   readonly bootUs: number;
-  /** By how much its clock runs fast (or, negative, slow), parts per million. */
+  /** Positive if the clock runs fast. */
   readonly clockDriftPpm: number;
 }
 
-/** The world of one run. */
 export interface WorldSpec {
   readonly seed: string;
   readonly durationUs: number;
-  /** Metrics count from this instant on, µs; left out: from the start. The simulation does not read it. */
+  /** Metrics start at this time. Default: 0. It does not affect the simulation. */
   readonly warmupUs?: number;
-  /** ms since the Unix epoch at virtual time 0. */
+  /** Unix time at simulation time 0. */
   readonly epochMs: number;
   readonly nodes: readonly NodeSpec[];
   readonly medium: MediumSpec;
-  /** Most data of one TCP segment, bytes; left out: 1220, what IPv6 carries everywhere. */
+  /** TCP MSS. Default: 1220, which fits the IPv6 minimum MTU. */
   readonly segmentBytes?: number;
-  /** What is encrypted and authenticated; left out: nothing. */
+  /** Default: none. */
   readonly security?: Security;
-  /** How nodes find their way to a gateway: known from the start for good (left out), or found again as RPL does it. */
+  /** Static precomputed routes (the default), or RPL. */
   readonly routing?: "known" | "rpl";
-  /** Makes every sample an event instead of evaluating silence in bulk: slow, and the same in every respect. */
+  /** Schedules an event per sample instead of evaluating suppression in bulk. Slower, with identical results. */
   readonly everySampleIsAnEvent?: boolean;
-  /** Seed of another order of simultaneous events of different nodes, to find what hangs on it; left out: by node. */
+  /** Seed for shuffling simultaneous events of different nodes, to detect order dependence. Default: node order. */
   readonly tieShuffle?: string | undefined;
-  /** Where given, the real time that each kind of event took is kept, by this clock, ns. Changes nothing else. */
+  /** Clock in ns for profiling wall time per event kind. Does not affect results. */
   readonly profileClock?: (() => number) | undefined;
-  /** Where given, everything that happens is written into it, of this world alone. Changes nothing else. */
+  /** Receives a trace of this world's events. Does not affect results. */
   readonly trace?: Trace | undefined;
-  /** What goes wrong, in the order of time; left out: nothing does. */
+  /** Injected faults, in time order. */
   readonly faults?: readonly WorldFault[];
-  /** Width of a digest window, µs. */
   readonly digestWindowUs: number;
 }

@@ -1,7 +1,6 @@
 /**
- * A world: nodes with clocks, processors, batteries and sensors, a network between them, and one protocol on all of them.
- *
- * The world hosts protocol code (its parts answer the host contract) and knows no particular protocol.
+ * One simulation run: nodes with clocks, processors, batteries and sensors, the network between them, and one protocol on all nodes.
+ * The world's components implement the host interface and are independent of the protocol.
  */
 import { NameIndex } from "./base/name-index.ts";
 import { CarrierWatch } from "./carrier-watch.ts";
@@ -50,7 +49,7 @@ export class World implements HostParts {
   readonly ledger: EnergyLedger;
   readonly processors: Processors;
   readonly mortality: Mortality;
-  /** µs of the run at which each node died for good, of an empty battery or a fault, or `Infinity`. */
+  /** Time of each node's permanent death (empty battery or fault), or `Infinity`. */
   readonly diedUs: Float64Array;
   readonly watch: Watch;
   private readonly charges: Charges;
@@ -64,7 +63,7 @@ export class World implements HostParts {
   readonly rhythms: Rhythms;
   readonly sampling: Sampling;
   private protocol: Protocol;
-  /** Those still to come, in the order of time. */
+  /** Pending changes, in time order. */
   private readonly changes: WorldChange[];
   private readonly protocolNodes: ProtocolNode[];
   readonly joined: () => void;
@@ -182,12 +181,12 @@ export class World implements HostParts {
     for (const [node, { bootUs }] of spec.nodes.entries()) this.kernel.schedule(bootUs, node, bootKind);
   }
 
-  /** Runs the world to its end. */
+  /** Runs the simulation to its end. */
   run(): void {
     this.runUntil(this.spec.durationUs);
   }
 
-  /** Runs all events before `endUs`, and the changes before it. A change at `endUs` itself is still to come. */
+  /** Processes all events and changes strictly before `endUs`. */
   runUntil(endUs: number): void {
     while (this.changes.length > 0 && this.changes[0].atUs < endUs) {
       this.kernel.runUntil(this.changes[0].atUs);
@@ -196,7 +195,7 @@ export class World implements HostParts {
     this.kernel.runUntil(endUs);
   }
 
-  /** A message of the node's own leaves it. */
+  /** Charges the awake time for a message that the node originates. */
   keepAwake(node: number): void {
     if (this.awake === undefined) return;
     this.mortality.beforeLoadChange(node);
@@ -204,33 +203,33 @@ export class World implements HostParts {
     this.mortality.afterLoadChange(node);
   }
 
-  /** Charge drawn from the battery (or the mains) up to an instant not after the present, in C. Pure. */
+  /** Total charge drawn up to `atUs`, which must not be in the future. Pure. */
   chargeC(node: number, atUs: number): number {
     return this.charges.drawnC(node, atUs);
   }
 
-  /** The part of it that a state of the chip drew, in C. Pure. */
+  /** Charge drawn in one hardware state. Pure. */
   stateChargeC(node: number, state: State, atUs: number): number {
     return this.charges.stateC(node, state, atUs);
   }
 
-  /** The part of it that parts beside processor and radio drew, in C. Pure. */
+  /** Charge drawn by peripherals. Pure. */
   partsChargeC(node: number): number {
     return this.parts?.drawnC(node, this.kernel.nowUs) ?? 0;
   }
 
-  /** The part of the listening that received frames: its charge, in C. Pure. */
+  /** The part of the listening charge spent receiving frames. Pure. */
   receivingChargeC(node: number): number {
     return this.ledger.chargeOfC(node, STATE.listen, this.carrier.receivingUs(node));
   }
 
-  /** The charge of a node's channel checks, or of its sample windows, in C. Pure. */
+  /** Charge of a node's channel checks or sample windows. Pure. */
   samplingChargeC(node: number): number {
     const longerC = this.ledger.chargeOfC(node, STATE.listen, this.carrier.longerWindowsUs?.(node) ?? 0);
     return this.stateChargeC(node, STATE.sample, this.kernel.nowUs) + longerC;
   }
 
-  /** The protocol's node, for tests and snapshots. */
+  /** For tests and snapshots. */
   protocolNode(node: number): ProtocolNode | undefined {
     return this.protocolNodes[node];
   }
@@ -239,7 +238,7 @@ export class World implements HostParts {
     if (!this.failures.keepsDown(node)) this.boot(node);
   }
 
-  /** @param memory the state in which its protocol goes on; left out: it begins afresh */
+  /** @param memory protocol state to restore; omitted for a cold start */
   private boot(node: number, memory?: PlainData): void {
     this.ledger.powerUp(node, this.kernel.nowUs);
     this.processors.powerUp(node);
@@ -280,7 +279,7 @@ export class World implements HostParts {
     this.halt(node);
   }
 
-  /** A fault takes the node down. */
+  /** Takes a node down because of an injected fault. */
   private fail(node: number, isForGood: boolean): void {
     this.mortality.powerDown(node);
     this.mortality.outages.begin(node, this.kernel.nowUs, false);

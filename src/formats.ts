@@ -1,8 +1,6 @@
 /**
- * resonance-sim/formats for programs and firmware that speak Resonance: semantic events and V-Frames as bytes, and their vectors.
- *
- * Bytes that are no event throw {@link EventError}, those that are no V-Frame {@link FrameError}, those that are no vector
- * {@link VectorError}. The schemas of both events lie in `resonance-sim/proto/`.
+ * Entry point resonance-sim/formats: codecs for Resonance's semantic events, V-Frames and vectors. Malformed input throws
+ * {@link EventError}, {@link FrameError} or {@link VectorError}. The schemas of both events are in `resonance-sim/proto/`.
  */
 export { EventError } from "../sim/protocol/mesh/event-error.ts";
 export { decodePointEvent, encodePointEvent, type PointEvent } from "../sim/protocol/resonance/point-event.ts";

@@ -1,8 +1,7 @@
 /**
- * resonance-sim for programs: load a scenario, run it, read its metrics, draw its page, keep it; sweep it, ask for advice on a log.
- *
- * Wrong input throws one of four errors, whose messages are sentences for people: {@link ScenarioError},
- * {@link FolderError}, {@link StoreError}, {@link QuestionError}. Anything else that is thrown is a fault of this library.
+ * The resonance-sim library API: load, run and sweep scenarios, render and store results, and get advice for a sensor log. Invalid input
+ * throws {@link ScenarioError}, {@link FolderError}, {@link StoreError} or {@link QuestionError}, with a readable message. Any other
+ * exception is a bug in this library.
  */
 
 export type { StudyAdvice } from "../reports/study/advice.ts";

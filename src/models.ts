@@ -1,5 +1,5 @@
 /**
- * resonance-sim/models for parts of one's own: boards, sensors, encoders, batteries, accelerators, topologies, placements and radios. Each
+ * Entry point resonance-sim/models, for custom boards, sensors, encoders, batteries, accelerators, topologies, placements and radios. Each
  * is the default export of a file that a scenario names: `radio: { from: ./my-radio.ts }`.
  */
 export type { OwnPart } from "../models/own/definition.ts";
@@ -20,7 +20,7 @@ export {
   type TopologyDefinition,
 } from "../models/own/site.ts";
 export type { Position } from "../models/placement/placement.ts";
-// Other than those of `Math`, these give the same digits on every machine.
+// Unlike those of `Math`, these give identical results on every machine.
 export { cos, erfc, exp, ln, pow, sin } from "../sim/base/maths.ts";
 export type { Parameters, Values } from "../sim/base/parameters.ts";
 export { defineRadio, type RadioDefinition } from "../sim/radio/catalogue.ts";

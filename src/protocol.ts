@@ -1,5 +1,5 @@
 /**
- * resonance-sim/protocol for protocols of one's own: {@link defineProtocol} describes one, and its nodes talk to the network through
+ * Entry point resonance-sim/protocol, for custom protocols: {@link defineProtocol} defines one, and its nodes use the network through
  * {@link Host}. A scenario names the file: `protocols: { mine: { from: ./my-protocol.ts } }`.
  */
 export type {

@@ -1,4 +1,4 @@
-/** The accelerators that a scenario can ask for, by kind. */
+/** Accelerator models available to a scenario, by kind. */
 import { cortexM4, cortexM33 } from "./cortex.ts";
 import { cpu } from "./cpu.ts";
 import { esp32S3 } from "./esp32-s3.ts";

@@ -1,9 +1,8 @@
 /**
- * Microcontrollers that compute instead of the node's own, as fast and at the power that was measured with neural networks.
- *
- * Both figures are of MLPerf Tiny's keyword spotting (2.66 million multiply-accumulates of 8 bits) on ST's boards at 1.8 V: 0.35 a
- * cycle on the Cortex-M4 and 0.38 on the M33, of the two that `mcu-dsp` takes for possible. The benchmark's other three networks have
- * set nothing; `npm run validation` compares with them.
+ * Microcontrollers as accelerators: Cortex-M4 and M33, ESP32-S3, and DSP instructions.
+ * The Cortex models replace the node's own processor. Their speed and power are from MLPerf Tiny keyword spotting (2.66 million 8-bit
+ * multiply-accumulates) on ST boards at 1.8 V: 0.35 per cycle on the M4 and 0.38 on the M33, against the peak of two in `mcu-dsp`. The
+ * benchmark's other three networks were not used for fitting; `npm run validation` compares with them.
  */
 import { defineMachine, FLASH } from "./machine.ts";
 

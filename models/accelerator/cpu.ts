@@ -2,7 +2,7 @@
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
-/** The catalogue entry `cpu`. */
+/** No accelerator: the board's own processor encodes. */
 export const cpu = {
   scope: "package",
   ...defineModel({

@@ -1,10 +1,10 @@
-/** Espressif's ESP32-S3, which computes eight or sixteen small numbers at once. */
+/** Espressif ESP32-S3, with 8- or 16-lane SIMD instructions. */
 import { defineMachine } from "./machine.ts";
 
 const SPEED = "Espressif, esp-tflite-micro, README: person detection in 54 ms at 240 MHz, internal memory";
 const SHEET = "Espressif, ESP32-S3 Series Datasheet v2.2";
 
-/** The network for person detection has 7.16 million multiply-accumulates (MobileNet 0.25 on 96 × 96 grey pixels). */
+/** The person-detection network has 7.16 million multiply-accumulates (MobileNet 0.25 on 96 × 96 grey pixels). */
 export const esp32S3 = defineMachine({
   summary: "An ESP32-S3 at 240 MHz beside the node, in deep sleep between calls",
   source: `${SPEED}; ${SHEET}`,

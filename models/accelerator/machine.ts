@@ -1,12 +1,12 @@
-/** How a machine that others have measured becomes an accelerator with settings. */
+/** Builds an accelerator's catalogue entry and settings from published figures. */
 
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import type { Board } from "../board/board.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
 /**
- * What the power of an accelerator covers. Published figures differ in it, and only those of one kind compare: a core's leaves out the
- * memory that feeds it, a package's the converters and everything else on the board.
+ * What a power figure covers. Only figures of the same scope are comparable: `core` excludes external memory, `package` excludes converters
+ * and the rest of the board.
  */
 export const POWER_SCOPES = {
   core: "the circuit alone, without external memory and converters",
@@ -16,15 +16,15 @@ export const POWER_SCOPES = {
 export type PowerScope = keyof typeof POWER_SCOPES;
 
 const BITS_PER_BYTE = 8;
-/** How fast a model loads from external flash. */
+/** Rate at which a model loads from external flash. */
 export const FLASH = {
   default: "40 MB/s",
   source: "own arithmetic: external flash with four lines at 80 MHz; unverified, such memories reach 10 to 50 MB/s",
 } as const;
 
-/** Figures of a machine, each with its source. */
+/** Published figures of an accelerator, each with its source. */
 export interface Machine extends Roofline {
-  /** What it is, without a full stop. */
+  /** One-line description, without a full stop. */
   readonly summary: string;
   readonly source: string;
   readonly scope: PowerScope;
@@ -33,7 +33,7 @@ export interface Machine extends Roofline {
   readonly load: Sourced<string>;
 }
 
-/** The catalogue entry of a machine that stands beside the board and sleeps between calls. */
+/** Creates the catalogue entry of an accelerator that is attached to the board and sleeps between calls. */
 export function defineMachine(machine: Machine) {
   const { summary, source, scope, sleepCurrent, keeps, load, ...figures } = machine;
   return {
@@ -77,30 +77,32 @@ export function defineMachine(machine: Machine) {
   };
 }
 
-/** The supply at which the settings give currents. */
+/** Supply voltage to which the current settings refer. */
 const CURRENTS_AT_V = 3;
 
-/** What a current at 3 V is at this board's supply, for the same power. */
+/** Factor that converts a current at 3 V to the board's supply voltage at equal power. */
 function atSupplyOf({ supplyV }: Board): number {
   return CURRENTS_AT_V / supplyV;
 }
 
-/** A default and where it comes from. */
+/** A default value with its source. */
 interface Sourced<T> {
   readonly default: T;
   readonly source: string;
 }
 
-/** The figures of a roofline, each with its source. */
 interface Roofline {
   readonly wakeUp: Sourced<string>;
   readonly operationsPerSecond: Sourced<number>;
   readonly memory: Sourced<string>;
-  /** At 3 V; of a power in watts: power ÷ 3 V. */
+  /** At 3 V (watts ÷ 3 V). */
   readonly current: Sourced<string>;
 }
 
-/** The settings of a roofline with this accelerator's figures. @param currentOf what `current` covers */
+/**
+ * Declares the roofline settings with an accelerator's figures as defaults.
+ * @param currentOf what `current` covers
+ */
 export function describeRoofline(figures: Roofline, currentOf: string) {
   return describe({
     wakeUp: {

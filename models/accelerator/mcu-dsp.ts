@@ -6,12 +6,11 @@ import { describeRoofline } from "./machine.ts";
 import type { AcceleratorContext, Processor } from "./processor.ts";
 
 /**
- * SMLAD makes two 16-bit multiply-accumulates (four operations) a cycle, and a pipelined load or store moves 32 bits a
- * cycle: at 64 MHz 256 million operations and 256 MB/s. It is the same core that runs the rest, awake at once, and its
- * current is the whole chip's: what the sleeping chip draws is part of it.
- *
- * Neural networks reach 0.35 multiply-accumulates a cycle with these instructions, of the two that are possible (MLPerf Tiny v1.1,
- * STMicroelectronics, NUCLEO-L4R5ZI, keyword spotting).
+ * Cortex-M4F DSP instructions. SMLAD performs two 16-bit multiply-accumulates (four operations) per cycle, and a pipelined load or store
+ * moves 32 bits per cycle: 256 million operations/s and 256 MB/s at 64 MHz. This is the node's main core, so there is no wake-up delay, and
+ * the current is that of the whole chip, sleep current included.
+ * Neural networks achieve 0.35 of the peak two multiply-accumulates per cycle (MLPerf Tiny v1.1, STMicroelectronics, NUCLEO-L4R5ZI, keyword
+ * spotting).
  */
 const REACHED_SHARE = 0.175;
 

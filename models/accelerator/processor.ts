@@ -1,50 +1,49 @@
 /**
- * The processor of a node, and how long it computes: the roofline model with a wake-up.
- *
- * time = wake-up + loading + max(operations ÷ operations/s, bytes ÷ bytes/s), after S. Williams, A. Waterman, D. Patterson,
- * "Roofline: an insightful visual performance model for multicore architectures", Commun. ACM 52(4), 2009: whichever of
- * arithmetic and memory is slower decides. Where `operations/s` are those of a data sheet, work with a model reaches a part of them. Each call wakes the processor anew; in all that time it draws one current. An encoder's
- * model is loaded for each call where the processor's memory cannot keep it until then.
+ * Computation time on a node's processor: the roofline model plus a wake-up delay.
+ * time = wake-up + loading + max(operations ÷ operations/s, bytes ÷ bytes/s)
+ * Source: S. Williams, A. Waterman, D. Patterson, "Roofline: an insightful visual performance model for multicore architectures", Commun.
+ * ACM 52(4), 2009.
+ * Neural networks achieve only a fraction of a data sheet's operations/s. Each call wakes the processor again and draws a constant current
+ * throughout. An encoder's model is reloaded on every call if the processor's memory cannot retain it.
  */
 
 import { US_PER_S } from "../../sim/base/units.ts";
 import type { Work } from "../../sim/host.ts";
 import type { Board, ModelMemory } from "../board/board.ts";
 
-/** What an accelerator may look at while it is built. */
+/** Context in which an accelerator is built. */
 export interface AcceleratorContext {
-  /** The board that it is part of, or stands beside. */
+  /** The board that contains or hosts the accelerator. */
   readonly board: Board;
 }
 
-/** A processor in a node. Currents are at the board's supply, in A, on top of what the sleeping board draws. */
+/** A node's processor. Currents are in A at the board's supply voltage, in addition to the board's sleep current. */
 export interface Processor {
-  /** From the call until it computes, µs. */
+  /** Delay from the call to the start of computation. */
   readonly wakeUs: number;
   /** Operations per second (a multiply-accumulate is two). */
   readonly operationsPerS: number;
-  /** Bytes per second between memory and the arithmetic units. */
+  /** Memory bandwidth. */
   readonly bytesPerS: number;
-  /** What a layer of a language model takes beside arithmetic and memory, µs. Left out: nothing. */
+  /** Fixed overhead per language-model layer. Default: 0. */
   readonly layerUs?: number;
-  /** While it wakes up and computes. */
+  /** Current during wake-up and computation. */
   readonly activeA: number;
-  /** All the time, also while it computes. */
+  /** Baseline current, also drawn during computation. */
   readonly sleepA: number;
-  /** How models come into memory. Left out: every model is there already. */
+  /** Model loading. If omitted, every model is already in memory. */
   readonly models?: ModelMemory;
 }
 
-/** The parts of a node that compute. */
+/** A node's board and optional accelerator. */
 export interface ComputingParts {
   readonly board: Board;
-  /** Left out: the board's own processor does everything. */
   readonly accelerator?: Processor | undefined;
 }
 
 /**
- * How long a processor takes for some work, in whole µs. No work does not wake it.
- * @param samples how many samples of that work are done in one call: they share the wake-up and the model
+ * Returns the time a processor needs for `work`, in whole µs; 0 for empty work.
+ * @param samples batch size; the samples share one wake-up and one pass over the model
  */
 export function workDurationUs(work: Work, processor: Processor, samples = 1): number {
   const { operations, bytes, modelBytes = 0, layers = 0 } = work;
@@ -56,12 +55,11 @@ export function workDurationUs(work: Work, processor: Processor, samples = 1): n
   return seconds === 0 ? 0 : processor.wakeUs + Math.ceil((loadingS(modelBytes, processor) + seconds) * US_PER_S);
 }
 
-/** How long the model takes to come into memory, s. */
 function loadingS(modelBytes: number, { models }: Processor): number {
   return models === undefined || modelBytes <= models.keptBytes ? 0 : modelBytes / models.loadBytesPerS;
 }
 
-/** The board's own processor: awake at once. */
+/** Returns the board's own processor, which has no wake-up delay. */
 export function processorOf(board: Board): Processor {
   return {
     wakeUs: 0,
@@ -75,8 +73,8 @@ export function processorOf(board: Board): Processor {
 }
 
 /**
- * What does this work in a node: the accelerator, where there is one and the work is for it, else the board's own
- * processor. An accelerator that has nothing to do sleeps, and draws what that takes.
+ * Selects the accelerator if there is one and the work is meant for it, otherwise the board's processor. An idle accelerator still draws
+ * its sleep current.
  */
 export function processorFor(work: Work, { board, accelerator }: ComputingParts): Processor {
   if (accelerator !== undefined && work.forAccelerator === true) return accelerator;

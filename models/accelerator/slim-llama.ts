@@ -4,12 +4,11 @@ import { defineMachine, FLASH } from "./machine.ts";
 const PUBLISHED = "KAIST, Slim-Llama, ISSCC 2025 (28 nm; 82.07 mW at 200 MHz, 1.31 TOPS/W, 1.6 GB/s, 500 kB of memory)";
 
 /**
- * The operating point at 200 MHz: 82.07 mW, which at 3.0 V are 27.357 mA; 1.31 TOPS/W × 82.07 mW = 107.5 GOPS, since the
- * peak of 4.92 TOPS cannot hold at that power and that efficiency; 1.6 GB/s of external memory. The power is taken for
- * the chip's alone, as is usual for such figures: external memory, converters and the host that feeds it come on top.
- * Nothing is scaled to the operating point at 25 MHz (4.69 mW).
- *
- * As a check, three billion weights of two bits take 469 ms here; published are 489 ms a token.
+ * Slim-Llama, a low-power accelerator for binary and ternary weights, at 200 MHz: 82.07 mW (27.357 mA at 3.0 V) and 1.6 GB/s of external
+ * memory. Throughput is 1.31 TOPS/W × 82.07 mW = 107.5 GOPS; the peak of 4.92 TOPS is inconsistent with that power and efficiency. As usual
+ * for such figures, the power is assumed to exclude external memory, converters and the host. The 25 MHz operating point (4.69 mW) is not
+ * modelled.
+ * Check: three billion 2-bit weights take 469 ms here; the published figure is 489 ms per token.
  */
 export const slimLlama = defineMachine({
   summary: "Slim-Llama, a 28 nm chip for binary and ternary weights, beside the board",

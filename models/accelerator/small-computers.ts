@@ -1,7 +1,6 @@
 /**
- * Computers with an operating system, switched off or suspended between calls.
- *
- * Most of their energy goes into waking up, which few have measured: the defaults stand in the middle of a range that their sources name.
+ * Computers with an operating system as accelerators, powered off or suspended between calls.
+ * Wake-up dominates their energy but is rarely measured: the defaults are mid-range values of the ranges in their sources.
  */
 import { defineMachine } from "./machine.ts";
 

@@ -1,8 +1,7 @@
 /**
- * Circuits for ternary weights: two that were built of programmable logic, and one that nobody can buy.
- *
- * The publications give speed and power while computing, not what it takes to configure the logic again after its supply was off; those
- * defaults stand in the middle of a range that their sources name.
+ * Accelerators for ternary weights: two FPGA designs, the Slim-Llama ASIC and a hypothetical memristor chip.
+ * The FPGA papers give speed and active power but not the reconfiguration time after power-off; those defaults are mid-range values of the
+ * ranges in their sources.
  */
 import { defineMachine } from "./machine.ts";
 
@@ -11,7 +10,7 @@ const CONFIGURES = "unverified: an FPGA takes 0.1 to 1 s to be configured";
 
 const TEREFFIC = "C. Yin et al., TerEffic, arXiv 2502.16473v2, 2025";
 
-/** 16,300 tokens a second of 370 million weights, held on the chips in 1.6 bits each: 12.1 TOPS and 1.2 TB/s. */
+/** 16,300 tokens/s with 370 million weights held on chip at 1.6 bits each: 12.1 TOPS and 1.2 TB/s. */
 export const tereffic = defineMachine({
   summary: "TerEffic, an FPGA design (several AMD U280) that keeps all ternary weights on the chip",
   source: `${TEREFFIC}; its abstract does not say what its power covers`,
@@ -28,8 +27,8 @@ export const tereffic = defineMachine({
 const TELLME = "Y. Qiao et al., TeLLMe v2, arXiv 2510.15926, 2025";
 
 /**
- * 25 tokens a second of 0.73 billion weights when writing, and up to 143 when reading a prompt. Reading is bound by arithmetic, writing
- * takes each weight from memory once a token.
+ * With 0.73 billion weights: 25 tokens/s in decoding (memory-bound, each weight read once per token) and up to 143 in prefill
+ * (compute-bound).
  */
 export const tellme = defineMachine({
   summary: "TeLLMe, an FPGA design for ternary weights on a small board (AMD KV260)",
@@ -46,7 +45,7 @@ export const tellme = defineMachine({
 
 const HYPOTHETICAL = "hypothetical";
 
-/** Weights are resistances that stay without a supply, and multiply where they are: nothing is loaded, and next to nothing moves. */
+/** Compute-in-memory with non-volatile weights: nothing is loaded and almost no data moves. */
 export const memristor = defineMachine({
   summary: "Hypothetical: a chip whose memristors hold the weights and multiply; no such part can be bought",
   source: `${HYPOTHETICAL}; laboratory chips: W. Wan et al., "A compute-in-memory chip based on resistive random-access memory", Nature 608, 2022`,

@@ -4,24 +4,23 @@ import { describe, type Values } from "../../sim/base/parameters.ts";
 const S_PER_DAY = 86_400;
 const S_PER_YEAR = 365 * S_PER_DAY;
 
-/** How a battery ages. */
+/** Self-discharge and shelf life of a battery. */
 export interface Ageing {
-  /** The current that flows inside the battery, A: as if it were drawn, but of no use to the node. */
+  /** Self-discharge as an equivalent current. */
   readonly leakA: number;
-  /** The age beyond which no life is projected, s. */
+  /** Upper limit of any projected lifetime. */
   readonly shelfLifeS: number;
 }
 
-/** A battery that time takes nothing from. */
 export const AGELESS: Ageing = { leakA: 0, shelfLifeS: Number.POSITIVE_INFINITY };
 
-/** A default and where it comes from. */
+/** A default value with its source. */
 export interface Sourced {
   readonly value: string;
   readonly source: string;
 }
 
-/** The settings from which {@link ageingOf} follows, with a cell's own defaults. */
+/** Declares the self-discharge and shelf-life settings with a cell's defaults. */
 export function ageingSettingsOf(selfDischarge: Sourced, shelfLife: Sourced) {
   return describe({
     selfDischarge: {
@@ -43,7 +42,7 @@ export function ageingSettingsOf(selfDischarge: Sourced, shelfLife: Sourced) {
   });
 }
 
-/** Of a battery of which nothing but its charge is known. */
+/** Ageing settings of a generic battery, specified only by its capacity. */
 export const ageingSettings = ageingSettingsOf(
   {
     value: "1 %",
@@ -56,7 +55,7 @@ export const ageingSettings = ageingSettingsOf(
   },
 );
 
-/** How a battery of this charge, in C, ages with these settings. */
+/** Converts ageing settings to a leakage current and shelf life. */
 export function ageingOf(capacityC: number, { selfDischarge, shelfLife }: Values<typeof ageingSettings>): Ageing {
   return { leakA: (selfDischarge * capacityC) / S_PER_YEAR, shelfLifeS: shelfLife * S_PER_DAY };
 }

@@ -1,4 +1,4 @@
-/** The batteries that a scenario can ask for, by kind: models of any battery, then cells by name. */
+/** Batteries available to a scenario: generic models, then named cells. */
 import { cells } from "./cells.ts";
 import { kibam } from "./kibam.ts";
 import { linear } from "./linear.ts";

@@ -1,9 +1,7 @@
 /**
- * Cells that people buy, by name: how much of their charge a node can use, which depends on the temperature and on the voltage at which
- * its electronics give up.
- *
- * Both are read from the maker's discharge curves and taken as independent of each other: the curve by voltage is that at room
- * temperature. In the cold voltages are lower, so that a high cut-off leaves somewhat more behind than is said here.
+ * Model of a commercial cell: usable charge as a function of temperature and of the node's cut-off voltage.
+ * Both factors are read from the manufacturer's discharge curves and treated as independent, with the voltage curve taken at room
+ * temperature. Voltage drops in the cold, so the model slightly overestimates the charge at a high cut-off.
  */
 
 import { defineModel, describe, type Values } from "../../sim/base/parameters.ts";
@@ -13,45 +11,45 @@ import { ageingOf, ageingSettingsOf, type Sourced } from "./ageing.ts";
 import type { BatteryModel } from "./battery.ts";
 import { createLinearBattery } from "./linear.ts";
 
-/** Points of a curve, the first coordinate ascending; straight lines between them. */
+/** A piecewise linear curve, ascending in the first coordinate. */
 export type Curve = readonly (readonly [at: number, share: number])[];
 
-/** What a maker's data sheet says of a battery of one or several such cells. */
+/** Data-sheet figures of a cell or pack. */
 export interface CellSheet {
   readonly summary: string;
   readonly source: string;
-  /** At room temperature and a light load, down to the lowest voltage of {@link byVoltage}, mAh. */
+  /** At room temperature and light load, down to the lowest voltage in {@link byVoltage}. */
   readonly capacityMah: number;
-  /** Share of that capacity by temperature, °C, as far as the sheet tells; left out: known at room temperature only. */
+  /** Fraction of the capacity by temperature, °C. Omitted if specified only at room temperature. */
   readonly byTemperature?: Curve;
-  /** Share of it that has come out when the battery has sunk to a voltage, V: the lowest first, with all of it. */
+  /** Fraction discharged by terminal voltage, V; starts at the lowest voltage, with 1. */
   readonly byVoltage: Curve;
-  /** Share of what it gives in a room that it gives at the least in frost; left out: by {@link byTemperature}. */
+  /** Worst-case capacity in frost relative to room temperature. Default: from {@link byTemperature}. */
   readonly leastShare?: number;
   readonly selfDischarge: Sourced;
   readonly shelfLife: Sourced;
 }
 
-/** What decides over the usable charge beside the cell. */
+/** Operating conditions that determine the usable charge. */
 export interface CellUse {
-  /** Left out: room temperature. */
+  /** Default: room temperature. */
   readonly temperature?: number | undefined;
-  /** V; left out: the lowest of the curve. */
+  /** V. Default: the lowest voltage of the curve. */
   readonly cutOff?: number | undefined;
 }
 
 const C_PER_MAH = 3.6;
-/** Of {@link CellUse}, °C. */
+/** °C. */
 export const ROOM_TEMPERATURE = 20;
 
-/** The charge that a node can draw before the battery is below its cut-off voltage, C. */
+/** Returns the charge available above the cut-off voltage, C. */
 export function usableC({ capacityMah, byTemperature, byVoltage }: CellSheet, use: CellUse): number {
   const warm = byTemperature === undefined ? 1 : shareAt(byTemperature, use.temperature ?? ROOM_TEMPERATURE);
   const above = use.cutOff === undefined ? 1 : shareAt(byVoltage, use.cutOff);
   return capacityMah * C_PER_MAH * warm * above;
 }
 
-/** On the curve; beyond its ends the nearest point. */
+/** Interpolates linearly; clamps beyond the ends. */
 function shareAt(curve: Curve, at: number): number {
   const above = curve.findIndex(([point]) => point >= at);
   if (above <= 0) return curve.at(above)![1];
@@ -59,21 +57,20 @@ function shareAt(curve: Curve, at: number): number {
   return lowShare + ((highShare - lowShare) * (at - low)) / (high - low);
 }
 
-/** How cold a battery may be where nobody says it, °C. Own choice: a frosty day. */
+/** Worst-case temperature if none is specified, °C. Our choice: a frosty day. */
 const FROST = -10;
-/** The part of what a cell gives in a room that it gives in frost. */
+/** Capacity in frost relative to room temperature. */
 function inFrost({ byTemperature, leastShare }: CellSheet): number {
   if (leastShare !== undefined || byTemperature === undefined) return leastShare ?? 1;
   return shareAt(byTemperature, FROST) / shareAt(byTemperature, ROOM_TEMPERATURE);
 }
 
-/** What a cell is built for. */
 export interface CellContext {
-  /** The voltage at which the node's board gives up, V; left out: not known. */
+  /** The board's minimum operating voltage, if known. */
   readonly minimumV?: number | undefined;
 }
 
-/** The catalogue entry of a cell that is thrown away when it is empty. */
+/** Creates the catalogue entry of a primary (non-rechargeable) cell. */
 export function defineCell(sheet: CellSheet) {
   const { summary, source } = sheet;
   const parameters = describe({ ...useSettings(sheet), ...ageingSettingsOf(sheet.selfDischarge, sheet.shelfLife) });
@@ -85,15 +82,15 @@ export function defineCell(sheet: CellSheet) {
   });
 }
 
-/** The catalogue entry of a cell that the sun may charge again. */
+/** Creates the catalogue entry of a cell that a solar panel can recharge. */
 export function defineChargedCell(sheet: CellSheet) {
   const cell = defineCell(sheet);
   return { ...cell, parameters: describe({ ...cell.parameters, solar }) };
 }
 
 /**
- * The battery that a cell is in use. It loses a share of all its charge, whatever of it can be used.
- * @throws SettingError where the battery has sunk below the cut-off from the beginning
+ * Builds the battery model of a cell. Self-discharge applies to the nominal capacity, not the usable one.
+ * @throws SettingError if the full battery is already below the cut-off
  */
 function buildCell(
   sheet: CellSheet,
@@ -116,7 +113,7 @@ function buildCell(
   });
 }
 
-/** The settings of every cell. They have no defaults, so that results can tell what a scenario does not say. */
+/** Settings common to all cells. They have no defaults, so results can report what the scenario left unspecified. */
 function useSettings({ byTemperature, byVoltage }: CellSheet) {
   const [lowestC, highestC] = [byTemperature?.[0]?.[0], byTemperature?.at(-1)?.[0]];
   return describe({

@@ -1,10 +1,10 @@
-/** Cells and packs by name, as their makers' data sheets describe them. Curves are read from charts, to about 2 % of the capacity. */
+/** Commercial cells and packs, from their data sheets. Curves are read from charts, to about 2 % of the capacity. */
 import { type CellSheet, type Curve, defineCell, defineChargedCell } from "./cell.ts";
 
 const PHONES = "MotorolaMobilityLLC/kernel-mtk, include/mt-plat";
 const PANASONIC_COIN = "Panasonic, Manganese Dioxide Lithium Coin Batteries: Individual Specifications";
 
-/** Panasonic's CR2032 at 15 kΩ (190 µA), the curve at 20 °C, and where those at −10, 20 and 60 °C end. */
+/** Panasonic CR2032 at 15 kΩ (190 µA): the discharge curve at 20 °C, and the end points at −10, 20 and 60 °C. */
 const COIN_BY_VOLTAGE: Curve = [
   [2, 1],
   [2.25, 0.993],
@@ -22,12 +22,12 @@ const COIN_BY_TEMPERATURE: Curve = [
 ];
 
 /**
- * At −10 °C and 1 kΩ, by the same sheet: what comes out where the pulses of a radio count as the load. Users of such nodes reckon with 50 to
- * 60 % (github.com/pvvx/ZigbeeTLc, issue 37).
+ * Same data sheet at −10 °C and 1 kΩ, which represents radio pulses as the load. Users of such nodes assume 50 to 60 %
+ * (github.com/pvvx/ZigbeeTLc, issue 37).
  */
 const PULSED_COIN_SHARE = 0.54;
 
-/** Coin cells of lithium and manganese dioxide differ in size: the curves of one are those of all. */
+/** Lithium manganese dioxide coin cells differ only in size and share the same curves. */
 function coin(name: string, capacityMah: number, source: string): CellSheet {
   return {
     summary: `${name}: a lithium coin cell of 3 V, ${capacityMah} mAh.`,
@@ -91,7 +91,7 @@ const AA_LITHIUM: CellSheet = {
   shelfLife: { value: "25 y", source: "Energizer L91 data sheet, form L91GL1222" },
 };
 
-/** More of the same cells in series than the two of a sheet: more voltage, and the same charge. */
+/** Scales a two-cell pack to more cells in series: higher voltage, same capacity. */
 function inSeries(pair: CellSheet, cells: 3 | 4, summary: string): CellSheet {
   const byVoltage = pair.byVoltage.map(([volts, share]) => [Number(((volts * cells) / 2).toFixed(2)), share] as const);
   return { ...pair, summary, byVoltage };
@@ -107,7 +107,7 @@ const LS14500: CellSheet = {
     [3.5, 0.9],
     [3.6, 0],
   ],
-  // Watteco plans with it for such cells (support.watteco.com).
+  // Watteco's planning figure for such cells (support.watteco.com).
   leastShare: 0.85,
   selfDischarge: { value: "1 %", source: "Saft's LS series: less than 1 % after a year at 20 °C" },
   shelfLife: {
@@ -163,7 +163,7 @@ export const cells = {
   "lipo-2000": defineChargedCell(pouch(2000)),
 };
 
-/** A pouch of lithium polymer that holds so much, mAh, as boards for makers take it on a small plug: they differ in size alone. */
+/** A lithium polymer pouch cell, as used on maker boards; the sizes differ only in capacity. */
 function pouch(capacityMah: number): CellSheet {
   return {
     summary: `A lithium polymer pouch (LiPo) of 3.7 V, ${capacityMah} mAh, that can be charged.`,

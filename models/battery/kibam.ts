@@ -14,7 +14,7 @@ import { solar } from "../solar/panel.ts";
 import { AGELESS, type Ageing, ageingOf, ageingSettings } from "./ageing.ts";
 import { type BatteryModel, checkLoad, LEAST_SHARE } from "./battery.ts";
 
-/** A state: the total charge in both wells, and how much higher the bound well stands, both in C. */
+/** State layout: total charge γ and height gap δ, both in C. */
 const CHARGE = 0;
 const GAP = 1;
 const STATE_NUMBERS = 2;
@@ -28,13 +28,13 @@ export interface KibamCell {
 
 /** 2^-52, the relative spacing of doubles. */
 const EPSILON = 2.220446049250313e-16;
-/** Newton's method needs about six steps; should it have to bisect throughout, this many still exhaust a double's bits. */
+/** Newton's method needs about six steps; this many give full precision even with pure bisection. */
 const MAXIMUM_STEPS = 128;
 
 /**
- * A battery with these wells. It leaks from the one that can be drawn from.
- * @param isCharged whether it is charged again: what its bound well holds then outlasts its node
- * @param leastShare of {@link BatteryModel}
+ * Creates a KiBaM battery. Self-discharge drains the available well.
+ * @param isRechargeable if true, the bound well keeps its charge when the node dies
+ * @param leastShare see {@link BatteryModel}
  */
 export function createKibam(
   cell: KibamCell,
@@ -57,21 +57,21 @@ export function createKibam(
       const gapToCloseC = currentA / (availableFraction * recoveryPerS) - gapC;
       return -currentA - boundFraction * gapToCloseC * recoveryPerS * exp(-recoveryPerS * seconds);
     };
-    // Nothing flows back into the bound well, so y₁/I is too early; and no more than all the charge can be drawn.
+    // Bracket: y₁/I is a lower bound (nothing flows back into the bound well), total charge ÷ I an upper bound.
     const early = (availableFraction * available(chargeC, gapC)) / currentA;
     const late = chargeC / currentA;
     return late < Number.POSITIVE_INFINITY ? firstNotAbove(availableAt, slopeAt, early, late) : late;
   };
 
-  /** What is left once the available well is empty: the bound well, or nothing where the node is given up with it. */
+  /** Sets the state after the available well has emptied. Only a rechargeable battery keeps its bound charge. */
   const emptied = (states: Float64Array, at: number, chargeC: number, gapC: number): void => {
     const boundC = isCharged ? Math.max(0, boundFraction * (chargeC + availableFraction * gapC)) : 0;
     states[at + CHARGE] = boundC;
-    // A rounding above, so that nothing seems to be left in the other well.
+    // Rounded up, so that the available well reads as empty.
     states[at + GAP] = boundC === 0 ? 0 : (boundC / boundFraction) * (1 + 4 * EPSILON);
   };
 
-  /** When the available well is full under a charging current, s. */
+  /** Seconds until the available well is full under a charging current. */
   const timeToFull = (chargeC: number, gapC: number, currentA: number): number => {
     const roomAt = (seconds: number) =>
       capacityC - available(chargeC + currentA * seconds, gapAfter(gapC, -currentA, seconds));
@@ -79,14 +79,14 @@ export function createKibam(
       const gapToCloseC = -currentA / (availableFraction * recoveryPerS) - gapC;
       return -currentA + boundFraction * gapToCloseC * recoveryPerS * exp(-recoveryPerS * seconds);
     };
-    // A weak current may let the available well sink at first, into the bound one.
+    // With a weak current, the available well may first drain into the bound well.
     const sinkingA = boundFraction * recoveryPerS * (-currentA / (availableFraction * recoveryPerS) - gapC);
     const lowestS = sinkingA > currentA ? ln(sinkingA / currentA) / recoveryPerS : 0;
     return roomAt(lowestS) > 0 ? firstNotAbove(roomAt, slopeAt, lowestS, (capacityC - chargeC) / currentA) : lowestS;
   };
 
   return {
-    // Named one by one: an object that begins with a spread is slower to use, and batteries are at each change of load.
+    // No spread: an object literal that starts with one is slower to access, and this is a hot path.
     leakA,
     shelfLifeS,
     capacityC,
@@ -123,7 +123,7 @@ export function createKibam(
         if (available(afterC, afterGapC) < 0) emptied(states, at, afterC, afterGapC);
         return currentA * durationS;
       }
-      // From then on only what flows on into the bound well is made up for: the gap closes at the rate ck'.
+      // Once full, charging only replaces what flows into the bound well: the gap closes at rate ck'.
       const closing = exp(-availableFraction * recoveryPerS * (durationS - fullAfterS));
       const leftC = Math.min(0, gapAfter(gapC, -gainedA, fullAfterS)) * closing;
       states[at + CHARGE] = capacityC + boundFraction * leftC;
@@ -145,8 +145,8 @@ export function createKibam(
 }
 
 /**
- * The root of a function that is above zero at `low` and has exactly one sign change up to `high`: Newton's method,
- * bisecting wherever it would leave the bracket. The answer is on the far side of the root, within a few roundings of it.
+ * Finds the root of a function with f(low) > 0 and exactly one sign change up to `high`, by Newton's method with bisection as a fallback.
+ * The result is within a few ulps of the root and satisfies f ≤ 0.
  */
 function firstNotAbove(f: (x: number) => number, slope: (x: number) => number, low: number, high: number): number {
   let [near, far] = [low, high];

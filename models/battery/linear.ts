@@ -1,13 +1,13 @@
-/** The ideal battery: a tank of charge, whatever the load. */
+/** Ideal battery: its capacity is independent of the load. */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { solar } from "../solar/panel.ts";
 import { AGELESS, type Ageing, ageingOf, ageingSettings } from "./ageing.ts";
 import { type BatteryModel, checkLoad, LEAST_SHARE } from "./battery.ts";
 
 /**
- * An ideal battery; its state is the charge left in C.
- * @param capacityC the charge of a full battery, C, above zero
- * @param leastShare of {@link BatteryModel}
+ * Creates an ideal battery, whose state is the remaining charge in C.
+ * @param capacityC positive
+ * @param leastShare see {@link BatteryModel}
  */
 export function createLinearBattery(capacityC: number, ageing: Ageing = AGELESS, leastShare = 1): BatteryModel {
   const { leakA, shelfLifeS } = ageing;
@@ -16,7 +16,7 @@ export function createLinearBattery(capacityC: number, ageing: Ageing = AGELESS,
     return currentA > 0 ? remainingC / currentA : Number.POSITIVE_INFINITY;
   };
   return {
-    // Named one by one: an object that begins with a spread is slower to use, and batteries are at each change of load.
+    // No spread: an object literal that starts with one is slower to access, and this is a hot path.
     leakA,
     shelfLifeS,
     capacityC,
@@ -29,7 +29,7 @@ export function createLinearBattery(capacityC: number, ageing: Ageing = AGELESS,
       checkLoad(currentA, durationS);
       const remainingC = states[at];
       const lostA = currentA + leakA;
-      // Asking for the time first keeps both answers consistent to the last bit.
+      // Comparing times keeps `draw` and `secondsToEmpty` consistent to the last bit.
       if (durationS >= secondsToEmpty(remainingC, lostA)) states[at] = 0;
       else states[at] = Math.max(0, remainingC - lostA * durationS);
     },

@@ -1,39 +1,38 @@
-/** A board: what a node draws in each of its states, by the radio in use, and how fast it computes. */
+/** Board model: current draw per state and radio, and processor speed. */
 import type { SampleDraw } from "../part/part.ts";
 
-/** Currents of the whole board in A at {@link supplyV}, one for each state. */
+/** Currents are those of the whole board, in A at {@link supplyV}. */
 export interface Board {
-  /** As its maker calls it. */
+  /** The manufacturer's product name. */
   readonly name: string;
   readonly summary: string;
   readonly source: string;
   readonly supplyV: number;
-  /** Below this voltage of its battery it gives up; left out: not known. */
+  /** Minimum operating battery voltage, if known. */
   readonly minimumV?: number;
-  /** All radios and the processor asleep, memory kept. */
+  /** Processor and radios asleep, memory retained. */
   readonly sleepA: number;
-  /** The processor at work, radios asleep. */
+  /** Processor active, radios asleep. */
   readonly cpuA: number;
-  /** What it takes above sleep to come out of deep sleep, where memory is lost; left out: it sleeps with its memory on. */
+  /** Cost of booting from deep sleep, above the sleep current. Omitted if the board retains memory in sleep. */
   readonly boot?: SampleDraw;
   readonly radios: BoardRadios;
   /** Operations per second of the processor (a multiply-accumulate is two). */
   readonly operationsPerS: number;
-  /** Bytes per second between memory and the arithmetic units. */
+  /** Memory bandwidth. */
   readonly memoryBytesPerS: number;
-  /** What a layer of a language model takes beside arithmetic and memory, µs. Left out: nothing. */
+  /** Fixed overhead per language-model layer. Default: 0. */
   readonly layerUs?: number;
-  /** How encoders' models come into its memory. */
   readonly models: ModelMemory;
 }
 
-/** Where a processor has its encoder's model from, and how fast it computes with it. */
+/** Storage and execution speed of an encoder's model on a processor. */
 export interface ModelMemory {
-  /** A model up to this size stays in memory from call to call, bytes. */
+  /** Largest model that stays in memory between calls. */
   readonly keptBytes: number;
-  /** A larger one is loaded for each call, at this rate. */
+  /** Load rate of larger models, which are reloaded on every call. */
   readonly loadBytesPerS: number;
-  /** The part of its operations per second that neural networks reach. Left out: all of them. */
+  /** Fraction of the peak operations/s that neural networks achieve. Default: 1. */
   readonly reachedShare?: number;
 }
 
@@ -43,88 +42,85 @@ export interface BoardRadios {
   readonly lora?: LoraFigures;
   readonly wifi?: WifiFigures;
   readonly ble?: BleFigures;
-  /** A computer's network: its power is part of the idle computer's. */
+  /** A computer's network interface; its power is included in the idle power. */
   readonly wired?: RadioFigures;
 }
 
 export type BoardRadio = keyof BoardRadios;
 
-/** What any radio draws while the processor sleeps: currents of the whole board in A. */
+/** Whole-board currents in A with the radio active and the processor asleep. */
 export interface RadioFigures {
   readonly receiveA: number;
-  /** Transmit current by output power; the nearest entry not below the asked power applies. Ascending in dBm. */
+  /** Transmit current by output power, ascending in dBm. The first entry at or above the requested power applies. */
   readonly transmitA: readonly (readonly [powerDbm: number, currentA: number])[];
 }
 
 export interface Ieee802154Figures extends RadioFigures {
-  /** Received power at which the radio loses 1 % of IEEE 802.15.4 frames of 20 bytes, dBm. */
+  /** Received power at 1 % packet error rate, for 20-byte frames. */
   readonly sensitivityDbm: number;
-  /** From sleep until the crystal oscillator that the radio needs is steady, µs. */
+  /** Start-up time of the radio's crystal oscillator. */
   readonly crystalStartUs: number;
-  /** With that oscillator on, radio and processor asleep. */
+  /** Oscillator on, radio and processor asleep. */
   readonly crystalA: number;
-  /** From then until the radio receives, µs. */
+  /** Time from a stable oscillator to reception. */
   readonly rampUpUs: number;
-  /** One clear-channel assessment, µs. */
+  /** Duration of one CCA. */
   readonly assessmentUs: number;
-  /** How long the processor works for one assessment, µs. */
+  /** Processor time per CCA. */
   readonly assessmentWorkUs: number;
-  /** How long it works when the radio has woken for a frame, µs; 0 where nobody has published it. */
+  /** Processor time per wake-up for a frame; 0 if unpublished. */
   readonly frameWorkUs: number;
 }
 
 export interface WifiFigures extends RadioFigures {
-  /** Received power at which 8 in 100 frames of 1,024 bytes are lost at 1 Mbit/s, dBm. */
+  /** Received power at 8 % packet error rate, for 1,024-byte frames at 1 Mbit/s. */
   readonly sensitivityDbm: number;
-  /** From the processor's boot until the radio sends, µs. */
+  /** Time from the end of boot until the radio can transmit. */
   readonly startUs: number;
-  /**
-   * From then until it is in its network, µs: where it asks for an address; where it has that of before; and where it knows channel and
-   * access point, too (left out: not known).
-   */
+  /** Further time to join the network: with DHCP, with a static address, and with channel and access point cached too (if known). */
   readonly joinUs: { readonly dhcp: number; readonly fixed: number; readonly cached?: number };
-  /** On average while it sleeps in its network and hears beacons. */
+  /** Mean current while associated in power-save mode, receiving beacons. */
   readonly associatedA: number;
 }
 
 export interface BleFigures extends RadioFigures {
-  /** Received power at which one bit in 1,000 is lost at 1 Mbit/s, dBm. */
+  /** Received power at a bit error rate of 0.1 %, at 1 Mbit/s. */
   readonly sensitivityDbm: number;
-  /** From sleep until the crystal oscillator that the radio needs is steady, µs. */
+  /** Start-up time of the radio's crystal oscillator. */
   readonly crystalStartUs: number;
-  /** With that oscillator on, radio and processor asleep. */
+  /** Oscillator on, radio and processor asleep. */
   readonly crystalA: number;
-  /** From then until the radio sends, µs. */
+  /** Time from a stable oscillator to transmission. */
   readonly rampUpUs: number;
 }
 
 export interface LoraFigures extends RadioFigures {
   readonly chip: "SX1262" | "SX1276";
-  /** The radio on, neither receiving nor sending. */
+  /** Radio on, neither receiving nor transmitting. */
   readonly standbyA: number;
-  /** From the radio's sleep to standby, µs. */
+  /** Time from sleep to standby. */
   readonly wakeUs: number;
-  /** During channel activity detection, on average. */
+  /** Mean current during channel activity detection (CAD). */
   readonly detectA: number;
-  /** While it listens under a firmware of LoRa meshes, by its name; left out: {@link receiveA}. */
+  /** Receive-mode currents by LoRa mesh firmware. Default: {@link receiveA}. */
   readonly firmwares?: { readonly [name: string]: ListeningFigures };
 }
 
-/** What the whole board draws while the radio listens, A. */
+/** Whole-board currents in A while the radio is in receive mode. */
 export interface ListeningFigures {
-  /** The processor stays awake, and Bluetooth on where all nodes of the firmware have it. */
+  /** Processor awake; Bluetooth on if the firmware enables it on all nodes. */
   readonly awakeA: number;
-  /** The same with a phone beside it, for which some nodes have Bluetooth on; left out: as without. */
+  /** With Bluetooth connected to a phone. Default: `awakeA`. */
   readonly phoneA?: number;
-  /** The firmware saves power: the processor sleeps between frames. */
+  /** Power-saving mode: the processor sleeps between frames. */
   readonly savingA: number;
-  /** With the radio off and the processor in deep sleep, from which it boots; left out: as in any sleep. */
+  /** Radio off and processor in deep sleep (it reboots on wake-up). Default: the board's sleep current. */
   readonly deepSleepA?: number;
 }
 
 /**
- * What a board draws with one of its radios.
- * @throws RangeError where it has none of this kind: a scenario that asks for it is refused before
+ * Returns the figures of one of a board's radios.
+ * @throws RangeError if the board has no such radio (scenario validation rules this out)
  */
 export function radioOf<R extends BoardRadio>(board: Board, kind: R): NonNullable<BoardRadios[R]> {
   const radio = board.radios[kind];
@@ -132,7 +128,7 @@ export function radioOf<R extends BoardRadio>(board: Board, kind: R): NonNullabl
   return radio;
 }
 
-/** What a board draws with the radio in use; over links without a radio of their own, with the first that it has. */
+/** Returns the figures of the radio in use; for abstract links, those of the board's first radio. */
 export function figuresOf(board: Board, medium: BoardRadio | "links"): RadioFigures {
   if (medium !== "links") return radioOf(board, medium);
   const [first]: readonly (RadioFigures | undefined)[] = Object.values(board.radios);

@@ -1,4 +1,4 @@
-/** The boards that a scenario can ask for, by name. */
+/** Boards available to a scenario, by name. */
 import type { Board } from "./board.ts";
 import { computers } from "./computer/catalogue.ts";
 import { esp32 } from "./esp32.ts";

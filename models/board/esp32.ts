@@ -1,13 +1,13 @@
-/** Espressif ESP32, as on the module WROOM-32E. */
+/** Wi-Fi boards: Espressif ESP32 (WROOM-32E module) and ESP8266 (ESP-12F module). */
 import type { Board } from "./board.ts";
 
 /**
- * Measured on one ESP32 that wakes from deep sleep with a MicroPython made to boot quickly (as usual it takes 350 ms more): it boots for 70 ms at 47 mA on average, then its radio starts; with
- * the address of before it has joined its network after 734 ms in all, and after 1,626 ms where it asks for one.
+ * Measured on one ESP32 waking from deep sleep with a fast-booting MicroPython (the stock build takes 350 ms longer). It boots for 70 ms at
+ * a mean of 47 mA, then starts the radio. It has joined after 734 ms in total with a static address, or 1,626 ms with DHCP.
  */
 const MEASURED = { bootUs: 70_000, bootC: 3.32e-3, espNowUs: 119_000, fixedUs: 734_000, dhcpUs: 1_626_000 };
 const BOOT_A = MEASURED.bootC / (MEASURED.bootUs / 1e6);
-/** A message of ESP-NOW is on the air for 0.6 ms, and acknowledged. */
+/** An ESP-NOW message takes 0.6 ms of airtime, plus its ACK. */
 const START_US = MEASURED.espNowUs - MEASURED.bootUs - 1000;
 const joinUs = (untilUs: number) => untilUs - MEASURED.bootUs - START_US;
 const SLEEP_A = 10e-6;
@@ -26,7 +26,7 @@ export const esp32 = {
   radios: {
     wifi: {
       receiveA: 0.112,
-      // While it sends: the means beside these are of radios that send half of the time.
+      // Currents during transmission; the means published with them assume a 50 % duty cycle.
       transmitA: [
         [13, 0.258],
         [15, 0.276],

@@ -2,16 +2,16 @@
 import type { Board } from "./board.ts";
 
 /**
- * Measured: to join takes 4,001 ms as programs usually do it, 2.9 s with a fixed address, and 168 ms where channel and access point are
- * kept, too, a message of MQTT included.
+ * Measured ESP8266 join times, including one MQTT message: 4,001 ms by default, 2.9 s with a static address, and 168 ms with channel and
+ * access point cached too.
  */
 const JOIN_US = { dhcp: 4_001_000, fixed: 2_900_000, cached: 168_000 };
-/** Measured on another board: 25.95 mC in 280 ms from waking to a message of UDP, with all of that kept. */
+/** Measured on another board: 25.95 mC in 280 ms from wake-up to a UDP message, with everything cached. */
 const MEASURED = { cycleC: 25.95e-3, cycleUs: 280_000 };
 const RECEIVE_A = 56e-3;
 const CPU_A = 15e-3;
 const SLEEP_A = 20e-6;
-/** What is left for the boot: its radio calibrates itself then. */
+/** The remainder is the boot, during which the radio calibrates. */
 const BOOT_US = MEASURED.cycleUs - JOIN_US.cached;
 const BOOT_A = (MEASURED.cycleC - (RECEIVE_A + CPU_A) * (JOIN_US.cached / 1e6)) / (BOOT_US / 1e6);
 

@@ -1,27 +1,26 @@
-/** Heltec WiFi LoRa 32 V3: an ESP32-S3 with an SX1262. */
+/** Heltec WiFi LoRa 32 V3 (ESP32-S3 and SX1262). */
 import type { Board } from "./board.ts";
 import { onBoard, SX1262_SOURCE, sumA, sx1262 } from "./lora-chip.ts";
 
 /**
- * A repeater that does nothing but listen, its processor in light sleep, was measured to draw 9.93 mA from the battery. Less
- * what the SX1262 takes for receiving, that leaves 4.63 mA for the sleeping board: far more than the 0.24 mA that Espressif
- * gives for the ESP32-S3 alone.
+ * An idle repeater with the processor in light sleep was measured at 9.93 mA from the battery. Subtracting the SX1262's receive current
+ * leaves 4.63 mA for the sleeping board, far above Espressif's 0.24 mA for the ESP32-S3 alone.
  */
 const REST_A = 9.93e-3 - sx1262.receiveA;
 const LIGHT_SLEEP_A = 0.24e-3;
-/** One core at work at 80 MHz, to which mesh firmware sets it; Wi-Fi and Bluetooth off. */
+/** One core active at 80 MHz, as set by mesh firmware; Wi-Fi and Bluetooth off. */
 const ESP32_S3_A = 28.4e-3;
 const CLOCK_HZ = 80e6;
-/** Espressif's dot product of 256 pairs of 16-bit numbers: cycles that it takes. */
+/** Cycles for Espressif's dot product of 256 pairs of 16-bit numbers. */
 const DOT_PRODUCT_CYCLES = 307;
 /**
- * Its 512 kB of memory stay on in light sleep; larger models are read from flash, over four lines at 80 MHz. Espressif's network for
- * person detection has 7.16 million multiply-accumulates and takes 54 ms at 240 MHz, which is this part of the dot product's rate.
+ * 512 kB of RAM are retained in light sleep; larger models are read from quad SPI flash at 80 MHz. `reachedShare` is the rate of
+ * Espressif's person-detection network (7.16 million multiply-accumulates in 54 ms at 240 MHz) relative to the dot product.
  */
 const MODELS = { keptBytes: 512 << 10, loadBytesPerS: 40e6, reachedShare: 0.66 };
 /**
- * Measured: MeshCore's repeaters, and its companions with Bluetooth on; Meshtastic's clients in an hour, and its routers between frames, where they sleep with Bluetooth and
- * Wi-Fi off. In deep sleep, radio and display asleep, too, an owner measured 25 µA at the battery.
+ * Measured on MeshCore repeaters and companions (Bluetooth on), Meshtastic clients (over an hour) and Meshtastic routers (asleep between
+ * frames, Bluetooth and Wi-Fi off). A user measured 25 µA at the battery in deep sleep, with radio and display asleep.
  */
 const FIRMWARES = {
   meshcore: { awakeA: 47e-3, phoneA: 112.82e-3, savingA: 9.93e-3 },

@@ -1,18 +1,18 @@
-/** LoRa transceivers by themselves, and as part of a board. */
+/** LoRa transceivers (SX1262, SX1276) and the boards built on them: Heltec V3, RAK4631 and T-Beam. */
 import type { LoraFigures } from "./board.ts";
 
 /** Currents of the transceiver alone, A. */
 export interface LoraChip extends LoraFigures {
-  /** Asleep with its settings kept. */
+  /** Sleep with configuration retained. */
   readonly sleepA: number;
 }
 
 /**
- * Semtech SX1262 with its DC/DC converter on, at 3.3 V. Receiving in boosted mode, which Meshtastic and MeshCore choose.
- * Transmit currents are those of Semtech's own driver for the high-power amplifier; the data sheet has 45 mA at +14 dBm
- * where the amplifier is set up and matched for that power, which these boards are not.
- * Nobody has published what channel activity detection draws: taken as receiving, which it mostly is.
- * Waking from a sleep that keeps the settings took 340 µs to standby with the crystal on (measured).
+ * Semtech SX1262 at 3.3 V with its DC/DC converter on, receiving in boosted mode as Meshtastic and MeshCore do.
+ * Transmit currents are from Semtech's driver for the high-power amplifier. The data sheet's 45 mA at +14 dBm needs an amplifier configured
+ * and matched for that power, which these boards lack.
+ * The CAD current is unpublished; the receive current is used, since CAD is mostly reception. A warm start to standby with the crystal on
+ * was measured at 340 µs.
  */
 export const sx1262: LoraChip = {
   chip: "SX1262",
@@ -39,10 +39,10 @@ export const SX1262_SOURCE =
   "Semtech SX1261/2 data sheet, tables 3-5 and 3-6; Semtech LoRa Basics Modem, ral_sx126x_bsp.c (transmit currents)";
 
 /**
- * Semtech SX1276 whose antenna is at the amplifier PA_BOOST, as on boards for +20 dBm. The data sheet gives two powers of it:
- * weaker transmissions are taken to draw as much as +17 dBm.
- * Channel activity detection receives for half of its time and computes in the other half (data sheet of the SX1272, which
- * has the same modem: 10.8 and 5.6 mA at 125 kHz).
+ * Semtech SX1276 on the PA_BOOST output, as on +20 dBm boards. The data sheet lists two power levels; lower levels are assumed to draw the
+ * +17 dBm current.
+ * CAD spends half of its time receiving and half processing (10.8 and 5.6 mA at 125 kHz in the data sheet of the SX1272, which has the same
+ * modem).
  */
 export const sx1276: LoraChip = {
   chip: "SX1276",
@@ -60,7 +60,10 @@ export const sx1276: LoraChip = {
 export const SX1276_SOURCE =
   "Semtech SX1276 data sheet, table 6; Semtech SX1276Lib, sx1276.h (RADIO_WAKEUP_TIME); Semtech SX1272 data sheet, table 16 (channel activity detection)";
 
-/** The transceiver on a board. @param restA what all else on the board draws asleep */
+/**
+ * Converts transceiver currents to whole-board currents.
+ * @param restA sleep current of the rest of the board
+ */
 export function onBoard({ sleepA: _, ...chip }: LoraChip, restA: number): LoraFigures {
   return {
     ...chip,
@@ -71,7 +74,7 @@ export function onBoard({ sleepA: _, ...chip }: LoraChip, restA: number): LoraFi
   };
 }
 
-/** Currents of a board's parts together, to the nA, in which all of them are given. */
+/** Sums currents, rounded to 1 nA (the resolution of all inputs). */
 export function sumA(...currents: readonly number[]): number {
   return Math.round(currents.reduce((sum, currentA) => sum + currentA, 0) * 1e9) / 1e9;
 }

@@ -1,31 +1,23 @@
-/** Nordic nRF52840: a Cortex-M4F with a 2.4 GHz radio on one chip. */
+/** Boards with a Nordic nRF52 (Cortex-M4F and 2.4 GHz radio on one chip): nRF52840 and RuuviTag. */
 import type { Board } from "./board.ts";
 
 /**
- * Whole-chip currents at 3 V with the DC/DC converter on, all from the product specification's "Current consumption":
- * receiving IEEE 802.15.4; transmitting at +8 dBm and −40 dBm in BLE 1 Mbit/s mode (the only one listed at these powers)
- * and at 0 dBm in either mode; CoreMark from flash (ICPU0); asleep with the real-time counter running and all
- * 256 kB of RAM kept (ION_RAMON_RTC), since a node's state lives there.
- *
- * Waking the radio: Nordic's radio driver allows 300 µs for the crystal's start. With the crystal on and the processor
- * asleep the chip draws what the specification gives for one timer at 1 MHz on that clock (ITIMER2); it stays on in the
- * pause of a channel check, since a second start would take most of the pause. Fast ramp-up takes 40 µs (tRXEN,FAST), an
- * assessment 8 symbols, and the driver needs 110 µs of the processor to prepare a reception.
- *
- * The processor's work for a frame follows from Nordic's measurement of Thread on this board: a reception in which nothing
- * comes takes 14.2 µC, of which the receiver's window (1,384 µs on average: OpenThread's guard for clocks of ±20 ppm that
- * were in step up to 19 s ago, 2 × 120 µs of uncertainty either way, and 104 µs), its ramp-up and the crystal's start explain
- * 9.5 µC. The rest is 1,430 µs of work. This is all that was fitted. A data poll then costs 17.3 µC with a frame as long as
- * Thread's; Nordic measured 18.0 µC, and 15.3 µC with later software.
- *
- * Sensitivity in IEEE 802.15.4 from the radio's electrical specification; in Bluetooth LE at 1 Mbit/s as others quote that specification
- * (jpconstantineau/BlueMicro_BLE, documentation/docs/supported_hardware.md).
- *
- * Speed from the Arm Cortex-M4 Technical Reference Manual's instruction timings: one multiply-accumulate (two
- * operations) a cycle, and one pipelined 32-bit load or store a cycle, at 64 MHz. Neural networks reach 0.35 of that on such a core,
- * DSP instructions included (MLPerf Tiny v1.1, STMicroelectronics, NUCLEO-L4R5ZI, keyword spotting; Krai's 0.25 to 0.33 on the nRF5340
- * are with other software). Models of encoders lie in 1 MB of flash, larger ones in a chip beside it, which is read over four lines at
- * 32 MHz; what that chip draws is not counted.
+ * nRF52840 currents: whole chip at 3 V with the DC/DC converter on, from the product specification ("Current consumption"). Receive: IEEE
+ * 802.15.4. Transmit: +8 and −40 dBm in BLE 1 Mbit/s mode (the only one listed), 0 dBm in either mode. CPU: CoreMark from flash (ICPU0).
+ * Sleep: RTC running and all 256 kB of RAM retained for the node's state (ION_RAMON_RTC).
+ * Radio wake-up: Nordic's driver allows 300 µs for the crystal to start. The crystal current is that of one 1 MHz timer on that clock
+ * (ITIMER2). The crystal stays on in the pause of a channel check, since a restart would take most of it. Fast ramp-up takes 40 µs
+ * (tRXEN,FAST), a CCA 8 symbols, and receive setup 110 µs of CPU time.
+ * CPU time per frame is the only fitted value, from Nordic's Thread measurement on this board. An empty reception takes 14.2 µC. Ramp-up,
+ * crystal start and the receive window explain 9.5 µC (mean window 1,384 µs: OpenThread's guard time for ±20 ppm clocks synchronised up to
+ * 19 s earlier, 2 × 120 µs of uncertainty either way, and 104 µs). The rest equals 1,430 µs of CPU time. A Thread data poll then costs 17.3
+ * µC; Nordic measured 18.0 µC, and 15.3 µC with later software.
+ * Sensitivity: from the radio's electrical specification; for BLE 1 Mbit/s as quoted in jpconstantineau/BlueMicro_BLE,
+ * documentation/docs/supported_hardware.md.
+ * Speed: one multiply-accumulate (two operations) and one pipelined 32-bit load or store per cycle at 64 MHz (Arm Cortex-M4 Technical
+ * Reference Manual, instruction timings). Neural networks achieve 0.35 of that, with DSP instructions (MLPerf Tiny v1.1,
+ * STMicroelectronics, NUCLEO-L4R5ZI, keyword spotting; Krai's 0.25 to 0.33 on the nRF5340 use other software). Encoder models up to 1 MB
+ * are in internal flash, larger ones in quad SPI flash at 32 MHz, whose current is ignored.
  */
 const transmitA = [
   [-40, 3.83e-3],

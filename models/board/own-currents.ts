@@ -1,7 +1,7 @@
-/** A board of one's own: one of the catalogue with other currents. */
+/** Custom boards: a catalogue board with user-specified currents. */
 import type { Board, BoardRadios, RadioFigures } from "./board.ts";
 
-/** Currents of the whole board, A. What is left out follows from the catalogue's board. */
+/** Whole-board currents, A. Omitted values are derived from the catalogue board. */
 export interface OwnCurrents {
   readonly sleep?: number | undefined;
   readonly cpu?: number | undefined;
@@ -10,9 +10,8 @@ export interface OwnCurrents {
 }
 
 /**
- * The board with these currents. What it draws more or less asleep, it draws more or less in every other state too, unless that has a
- * current of its own.
- * @throws RangeError where a state would draw no more than sleep
+ * Returns the board with custom currents. A change in sleep current shifts every state that has no custom current.
+ * @throws RangeError if an active state would draw no more than sleep
  */
 export function withCurrents(board: Board, own: OwnCurrents): Board {
   const sleepA = own.sleep ?? board.sleepA;
@@ -27,7 +26,7 @@ export function withCurrents(board: Board, own: OwnCurrents): Board {
   return { ...board, sleepA, cpuA, radios };
 }
 
-/** States between sleep and reception draw at most what reception does. */
+/** Intermediate states (crystal, standby, CAD) are capped at the receive current. */
 function radioWith<R extends NonNullable<BoardRadios[keyof BoardRadios]>>(
   radio: R,
   { receive, transmit }: OwnCurrents,
@@ -41,10 +40,10 @@ function radioWith<R extends NonNullable<BoardRadios[keyof BoardRadios]>>(
   const { standbyA, detectA, firmwares } = radio;
   const own = { ...radio, receiveA, transmitA, standbyA: between(standbyA), detectA: between(detectA) };
   if (firmwares === undefined) return own;
-  // A current that somebody measured holds for the firmware that was on the board.
+  // A measured receive current already includes the firmware's effect.
   if (receive !== undefined) return { ...own, firmwares: {} };
   const movedFirmwares = Object.entries(firmwares).map(([name, { awakeA, phoneA, savingA, deepSleepA }]) => {
-    // A current of one's own for sleep holds for the deepest.
+    // A custom sleep current also replaces the deep-sleep current.
     const isKept = deepSleepA !== undefined && moved(0) === 0;
     const withPhone = phoneA !== undefined && { phoneA: moved(phoneA) };
     return [name, { awakeA: moved(awakeA), ...withPhone, savingA: moved(savingA), ...(isKept && { deepSleepA }) }];

@@ -1,24 +1,24 @@
-/** A computer of one's own: one of the catalogue with another memory, or other power. */
+/** Custom computers: a catalogue computer with user-specified memory, bandwidth or power. */
 import type { Board, BoardRadios } from "./board.ts";
 import { type ComputerName, computers } from "./computer/catalogue.ts";
 
-/** What is left out is as the catalogue has it. */
+/** Omitted values keep the catalogue's figures. */
 export interface OwnMachine {
-  /** That a model may take, bytes. */
+  /** Memory available to a model, bytes. */
   readonly memory?: number | undefined;
-  /** Of its memory, as the data sheet says, bit/s. */
+  /** Data-sheet memory bandwidth, bit/s. */
   readonly bandwidth?: number | undefined;
-  /** While it computes, W. */
+  /** Power while computing, W. */
   readonly power?: number | undefined;
 }
 
 const BITS_PER_BYTE = 8;
-/** Part of a data sheet's bandwidth that reading a model reaches: 73 to 94 % were published for graphics processors and Macs. */
+/** Fraction of the data-sheet bandwidth achieved when reading a model; 73 to 94 % are published for GPUs and Macs. */
 const REACHED = 0.8;
 
 /**
- * The computer of the catalogue whose memory is about as fast: what nobody says of a machine with this bandwidth is as with that one.
- * @param bandwidth as the data sheet says, bit/s
+ * Returns the catalogue computer with the closest memory bandwidth, to supply unspecified figures.
+ * @param bandwidth data-sheet value, bit/s
  */
 export function computerLike(bandwidth: number): ComputerName {
   const bytesPerS = reachedBytesPerS(bandwidth);
@@ -32,7 +32,7 @@ export function computerLike(bandwidth: number): ComputerName {
 
 const reachedBytesPerS = (bandwidth: number): number => (REACHED * bandwidth) / BITS_PER_BYTE;
 
-/** The board with this memory and power. Arithmetic goes with the bandwidth, idle power with that at work. */
+/** Returns the board with custom figures. Operations/s scale with the bandwidth, and idle power with active power. */
 export function withMachine(board: Board, { memory, bandwidth, power }: OwnMachine): Board {
   const memoryBytesPerS = bandwidth === undefined ? board.memoryBytesPerS : reachedBytesPerS(bandwidth);
   const faster = memoryBytesPerS / board.memoryBytesPerS;

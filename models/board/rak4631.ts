@@ -1,14 +1,13 @@
-/** RAK4631: an nRF52840 with an SX1262 beside it. */
+/** RAK4631 (nRF52840 and SX1262). */
 import type { Board } from "./board.ts";
 import { onBoard, SX1262_SOURCE, sumA, sx1262 } from "./lora-chip.ts";
 import { nrf52840 } from "./nrf52840.ts";
 
-/** MeshCore's repeaters, measured while they listened. */
+/** Measured on MeshCore repeaters in receive mode. */
 const AWAKE_A = 12e-3;
 /**
- * Nobody has published a measurement of this board alone under Meshtastic. Its owners tell of 9 mA (a prototype with the same two chips,
- * in 2020) and 15 mA (with a GPS receiver): it is taken to draw what it does under MeshCore. Only an ESP32 has a state for saving power
- * there.
+ * No measurement of the bare board under Meshtastic is published, so the MeshCore current is used. Users report 9 mA (a 2020 prototype with
+ * the same two chips) and 15 mA (with GPS). Meshtastic has a power-saving state only on the ESP32.
  */
 const FIRMWARES = {
   meshcore: { awakeA: AWAKE_A, savingA: 7.5e-3 },
@@ -16,8 +15,8 @@ const FIRMWARES = {
 };
 
 /**
- * The sum of both chips' data sheets; the nRF52840's currents are those at 3 V. RAK's own data sheet has more for some states
- * (125 mA at +20 dBm, 17 mA for receiving, with the processor at work) and 2 µA for sleep without memory.
+ * Sum of both chips' data sheets, with the nRF52840 at 3 V. RAK's data sheet gives more for some states (125 mA at +20 dBm, 17 mA receiving
+ * with the processor active) and 2 µA for sleep without memory retention.
  */
 export const rak4631 = {
   name: "RAK4631 (WisBlock)",

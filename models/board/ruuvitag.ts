@@ -3,8 +3,9 @@ import type { Board } from "./board.ts";
 import { nrf52840 } from "./nrf52840.ts";
 
 /**
- * Currents of the whole chip while its radio is on are those of the nRF52810, which has the same radio; the nRF52832's asleep and at work are
- * as a calculator for it has them. All else is the nRF52840's. Sensors are not in them: `nodes.draws` names these.
+ * RuuviTag: an nRF52832 with sensors, on a coin cell. Radio currents are those of the nRF52810, which has the same radio; sleep and CPU
+ * currents are from a power calculator for the nRF52832; the rest is as on the nRF52840. Sensors are excluded: specify them in
+ * `nodes.draws`.
  */
 export const ruuvitag = {
   name: "RuuviTag",

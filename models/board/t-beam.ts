@@ -1,26 +1,26 @@
-/** LILYGO (TTGO) T-Beam v1.1: an ESP32 with an SX1276. */
+/** LILYGO (TTGO) T-Beam v1.1 (ESP32 and SX1276). */
 import type { Board } from "./board.ts";
 import { onBoard, SX1276_SOURCE, sumA, sx1276 } from "./lora-chip.ts";
 
-/** ESP32 in light sleep, which keeps its memory. */
+/** Light sleep retains memory. */
 const LIGHT_SLEEP_A = 0.8e-3;
 /** The rest of the board: measured at the battery in deep sleep (ESP32 10 µA), LoRa and GPS switched off. */
 const REST_A = 0.9e-3;
-/** At 80 MHz, to which mesh firmware sets it: the data sheet's 20 to 31 mA, at the middle; Wi-Fi and Bluetooth off. */
+/** Midpoint of the data sheet's 20 to 31 mA at 80 MHz, as set by mesh firmware; Wi-Fi and Bluetooth off. */
 const ESP32_A = 25.5e-3;
 const CLOCK_HZ = 80e6;
-/** Espressif's dot product of 256 pairs of 16-bit numbers: cycles that it takes. */
+/** Cycles for Espressif's dot product of 256 pairs of 16-bit numbers. */
 const DOT_PRODUCT_CYCLES = 437;
 /**
- * Its 520 kB of memory stay on in light sleep; larger models are read from flash, over four lines at 80 MHz. Espressif's network for
- * person detection has 7.16 million multiply-accumulates and takes 380 ms at 240 MHz, which is this part of the dot product's rate.
+ * 520 kB of RAM are retained in light sleep; larger models are read from quad SPI flash at 80 MHz. `reachedShare` is the rate of
+ * Espressif's person-detection network (7.16 million multiply-accumulates in 380 ms at 240 MHz) relative to the dot product.
  */
 const MODELS = { keptBytes: 520 << 10, loadBytesPerS: 40e6, reachedShare: 0.13 };
-/** What it draws in light sleep while the radio listens. */
+/** Light sleep with the radio in receive mode. */
 const SAVING_A = sumA(LIGHT_SLEEP_A, REST_A, sx1276.receiveA);
-/** At 240 MHz, as MeshCore leaves it: the data sheet's 30 to 68 mA, at the middle. */
+/** Midpoint of the data sheet's 30 to 68 mA at 240 MHz, as under MeshCore. */
 const ESP32_FAST_A = 49e-3;
-/** Meshtastic was measured, connected by Bluetooth. Nobody has published what MeshCore draws: the sum of the data sheets. */
+/** Meshtastic: measured with Bluetooth connected. MeshCore: unpublished, so summed from the data sheets. */
 const FIRMWARES = {
   meshcore: { awakeA: sumA(ESP32_FAST_A, REST_A, sx1276.receiveA), savingA: SAVING_A },
   meshtastic: { awakeA: 70e-3, savingA: SAVING_A, deepSleepA: REST_A },

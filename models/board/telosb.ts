@@ -1,20 +1,16 @@
-/** A TelosB-like mote: TI CC2420 radio beside a TI MSP430F1611 microcontroller. */
+/** TelosB-like mote: TI CC2420 radio and TI MSP430F1611 microcontroller. */
 import type { Board } from "./board.ts";
 
 /**
- * Radio currents are the CC2420's own (the microcontroller sleeps meanwhile): reception 18.8 mA, transmission by output
- * power from the datasheet's table of output power settings, power-down 20 µA, which covers the few µA of the sleeping
- * microcontroller. Sensitivity is the CC2420's typical one (RF receive section). Computing draws 1.8 mA at 3 V with the radio off (Telos paper, table of measured currents).
- *
- * Waking the radio: from power-down its crystal takes 680 µs longer to a reception than from idle, where it draws 426 µA
- * with the crystal on. The receiver turns on within 12 symbols and knows after 8 more whether the channel is clear; the
- * processor waits for that (Contiki 3.0, `cc2420_cca`).
- *
- * Speed at the 4 MHz (4,194,304 Hz) at which TinyOS runs the mote: a 16-bit multiply-accumulate through the hardware
- * multiplier takes two moves from memory to its operand registers of five cycles each (MSP430x1xx Family User's Guide,
- * instruction cycles of format I, `@Rn+` to `&EDE`), so two operations take ten cycles; memory moves one 16-bit word a
- * cycle. Models of encoders have the 48 kB of the microcontroller's flash; larger ones come from the flash chip beside it, over a line
- * at half the clock, and that chip is taken to be large enough (it has 1 MB).
+ * Radio currents are the CC2420's, with the microcontroller asleep: 18.8 mA receiving, transmitting per the data sheet's output power
+ * table, and 20 µA in power-down, which covers the microcontroller's few µA. Sensitivity is the typical value (RF receive section).
+ * Computing draws 1.8 mA at 3 V with the radio off (Telos paper, measured currents).
+ * Radio wake-up takes 680 µs longer from power-down than from idle (426 µA, crystal on). The receiver turns on within 12 symbols and a CCA
+ * takes 8 more, while the processor waits (Contiki 3.0, `cc2420_cca`).
+ * Speed is at TinyOS's 4 MHz (4,194,304 Hz). A 16-bit multiply-accumulate (two operations) takes ten cycles: two five-cycle moves to the
+ * hardware multiplier (MSP430x1xx Family User's Guide, format I instruction cycles, `@Rn+` to `&EDE`). Memory moves one 16-bit word per
+ * cycle. Encoder models up to 48 kB are in internal flash; larger ones are read serially at half the clock rate from external flash, which
+ * is assumed large enough (it has 1 MB).
  */
 export const telosb = {
   name: "TelosB mote",

@@ -1,21 +1,21 @@
-/** What a board draws under the firmware of a LoRa mesh, which may keep the processor awake while the radio listens. */
+/** Board currents under LoRa mesh firmware, which may keep the processor awake in receive mode. */
 import type { Board } from "./board.ts";
 
 /**
- * How a firmware lets the processor sleep. `none`: it stays awake. `phone`: it does, and is in touch with a phone. `light`: it sleeps
- * between frames, while the radio listens. `deep`: while the radio is off; it is awake whenever that is on.
+ * Processor sleep mode. `none`: always awake. `phone`: awake and connected to a phone. `light`: asleep between frames, with the radio in
+ * receive mode. `deep`: asleep only while the radio is off.
  */
 export type ProcessorSleep = "none" | "phone" | "light" | "deep";
 
 /**
- * Under which protocols run on LoRa meshes that have no firmware of their own: nothing was measured with them, and a processor that
- * sleeps would decide for them. Own choice: the one that most people run, so that none gains on it by what its firmware leaves off.
+ * Firmware assumed for LoRa mesh protocols that have none of their own. They have no measurements, and a sleeping processor would bias
+ * comparisons in their favour. Our choice: the most widely used one.
  */
 export const USUAL_FIRMWARE = { name: "meshtastic", sleepOf: (): ProcessorSleep => "none" } as const;
 
 /**
- * The board as it is under this firmware. What its processor adds to listening, it adds to sending, too.
- * @returns the same board where nothing is known of it under this firmware
+ * Returns the board with a firmware's currents. The processor's extra current applies to both receiving and transmitting.
+ * @returns the unchanged board if it has no figures for this firmware
  */
 export function underFirmware(board: Board, firmware: string, sleep: ProcessorSleep): Board {
   const { lora } = board.radios;

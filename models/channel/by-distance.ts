@@ -1,13 +1,10 @@
-/** Places of the memory; a grid of nodes has some hundreds of distances within reach of each other. Own choice. */
+/** Our choice: a grid has a few hundred distinct distances within radio range. */
 const PLACES = 4096;
 /** Fibonacci hashing (D. Knuth, The Art of Computer Programming, vol. 3, 6.4): 2³² over the golden ratio. */
 const GOLDEN = 0x9e3779b1;
-const SHIFT = 20; // leaves 12 bits: one of the places
+const SHIFT = 20; // leaves a 12-bit slot index
 
-/**
- * The same function of a distance, with memory for the values that it gave last: where nodes stand in a grid, the same few
- * distances come again and again.
- */
+/** Wraps a function of distance in a direct-mapped cache. In a grid, the same few distances recur. */
 export function byDistance(of: (distanceM: number) => number): (distanceM: number) => number {
   const distances = new Float64Array(PLACES).fill(Number.NaN);
   const values = new Float64Array(PLACES);

@@ -1,27 +1,26 @@
 /**
- * Path loss over distance with a fade of its own for every link.
- *
- * PL(d) = PL(d0) + 10 n log10(d / d0) + X_ab, X_ab ~ N(0, σ²) drawn once per pair of nodes and the same in both
- * directions (shadowing), with an optional part that differs between the directions by N(0, σ_asym²).
- * Draws are keyed by the two nodes' own keys, so a link fades alike whatever other nodes the world has.
+ * Log-distance path loss with per-link shadowing.
+ * PL(d) = PL(d0) + 10 n log10(d / d0) + X_ab, where X_ab ~ N(0, σ²) is drawn once per node pair and applies to both directions. Optionally
+ * the directions differ by N(0, σ_asym²).
+ * Draws are keyed by the two nodes' RNG keys, so a link's shadowing does not depend on the other nodes.
  */
 import { deriveKeyFrom, type Key, normal, precedes } from "../../sim/base/chance.ts";
 import { log10, PI } from "../../sim/base/maths.ts";
 import { defineModel } from "../../sim/base/parameters.ts";
 import { byDistance } from "./by-distance.ts";
 
-/** What a path loss needs to know of the world: the key of the purpose "shadowing" of each node. */
+/** Each node's RNG key for the "shadowing" stream. */
 export interface PathLossContext {
   readonly nodeKeys: readonly Key[];
 }
 
-/** The loss, in dB, that a signal meets. */
+/** A configured path-loss model. */
 export interface PathLoss {
-  /** @param from and @param to positions in the list of nodes @param distanceM their distance in m */
+  /** `from` and `to` are node indices. */
   lossDb(from: number, to: number, distanceM: number): number;
-  /** The loss without any fade, dB. */
+  /** Loss without shadowing. */
   meanLossDb(distanceM: number): number;
-  /** Standard deviation of the whole fade of one direction, dB. */
+  /** Standard deviation of the total shadowing in one direction. */
   readonly fadeDb: number;
   /** Whether the loss between two nodes is the same in both directions. */
   readonly isSymmetric: boolean;
@@ -30,8 +29,8 @@ export interface PathLoss {
 /** m/s, exact (BIPM, The International System of Units, 9th edition, 2.2). */
 const SPEED_OF_LIGHT = 299_792_458;
 /**
- * Where the band of IEEE 802.15.4's O-QPSK radios begins, Hz. The centres of its channels 11 to 26 lie at 2405 to 2480 MHz,
- * where free space takes up to 0.3 dB more.
+ * Lower edge of the IEEE 802.15.4 O-QPSK band. Channels 11 to 26 are centred at 2405 to 2480 MHz, where free-space loss is up to 0.3 dB
+ * higher.
  */
 export const BAND_HZ = 2.4e9;
 
@@ -40,12 +39,12 @@ export function freeSpaceLossDb(distanceM: number, frequencyHz: number = BAND_HZ
   return 20 * log10((4 * PI * distanceM * frequencyHz) / SPEED_OF_LIGHT);
 }
 
-/** The loss at a reference distance where a scenario names none, as it would write it. */
+/** Returns the default loss at the reference distance (free space), in scenario syntax. */
 export function defaultReferenceLoss(distanceM: number, frequencyHz?: number): string {
   return `${freeSpaceLossDb(distanceM, frequencyHz).toFixed(2)} dB`;
 }
 
-/** Ordinals of the normal draws below a pair's key. */
+/** Indices of the normal draws under a pair's key. */
 const SHADOWING_DRAW = 0;
 const ASYMMETRY_DRAW = 1;
 
@@ -120,5 +119,5 @@ export const logDistance = defineModel({
   },
 });
 
-/** The path losses that a scenario can name. */
+/** Path-loss models available to a scenario. */
 export const pathLosses = { "log-distance": logDistance } as const;

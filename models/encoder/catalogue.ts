@@ -1,4 +1,4 @@
-/** The encoders that a scenario can name. A new one needs a file and a line here. */
+/** Encoders available to a scenario. To add one, write its file and list it here. */
 import { levelBundle } from "./level-bundle.ts";
 import { levelHdc } from "./level-hdc.ts";
 import { oracleLabel } from "./oracle-label.ts";

@@ -1,4 +1,4 @@
-/** The interface of an encoder model: its context, and the error for a wrong setting. */
+/** Build context, input checks and errors shared by the encoder models. */
 
 import type { Key } from "../../sim/base/chance.ts";
 import { ModelError } from "../../sim/base/setting-error.ts";
@@ -7,31 +7,34 @@ import type { TextTable } from "../../sim/base/texts.ts";
 import type { Work } from "../../sim/host.ts";
 import type { Backend } from "./text/backend.ts";
 
-/** What an encoder may use while it is built. */
+/** Context in which an encoder is built. */
 export interface EncoderContext extends Symbols {
-  /** The network-wide key: every node of a network derives the same codebook from it. */
+  /** Network-wide RNG key, from which every node derives the same codebook. */
   readonly key: Key;
-  /** Smallest and largest value of the first tenth of all samples, or `undefined` where not known in advance. */
+  /** Minimum and maximum of the first tenth of the samples, if known in advance. */
   readonly earlyRange: readonly [number, number] | undefined;
-  /** For encoders that wait for files and networks, as a run cannot. */
+  /** Supplies precomputed vectors for encoders that load asynchronously, since a run is synchronous. */
   readonly encoded?: EncodeTexts | undefined;
 }
 
-/** A text's vector, and what encoding it costs a node. */
+/** A text's vector and the cost of encoding it on a node. */
 export interface EncodedText {
   readonly vector: Float32Array;
   readonly work: Work;
 }
 
 /**
- * Gives each text its vector.
- * @param encoder its name, or the path of a network as the scenario writes it
+ * Returns the vector of each text.
+ * @param encoder encoder name, or a neural network's path as written in the scenario
  * @param backend default: `wasm`
- * @throws EncoderError where there is no such encoder, or it cannot be used
+ * @throws EncoderError if the encoder is unknown or unusable
  */
 export type EncodeTexts = (encoder: string, texts: readonly string[], backend?: Backend) => readonly EncodedText[];
 
-/** The texts that the scenario's sensor gives. @throws EncoderError where it gives readings */
+/**
+ * Returns the sensor's text table.
+ * @throws EncoderError if the sensor produces numeric readings
+ */
 export function requireTexts({ texts }: EncoderContext): TextTable {
   if (texts !== undefined) return texts;
   throw new EncoderError(
@@ -41,7 +44,10 @@ export function requireTexts({ texts }: EncoderContext): TextTable {
   );
 }
 
-/** @throws EncoderError where the scenario's sensor gives texts, or several quantities at once */
+/**
+ * Checks that the sensor produces scalar readings.
+ * @throws EncoderError if it produces texts or several quantities
+ */
 export function requireReadings({ texts, quantities }: EncoderContext): void {
   if (texts === undefined && quantities === undefined) return;
   const [given, cure] =
@@ -53,12 +59,12 @@ export function requireReadings({ texts, quantities }: EncoderContext): void {
   );
 }
 
-/** A setting that cannot be satisfied (found while building). `path` is relative to the encoder's settings. */
+/** An invalid encoder setting, detected at build time. `path` is relative to the encoder's settings. */
 export class EncoderError extends ModelError {
   override readonly name = "EncoderError";
 }
 
-/** An encoder that is not there, or broken. */
+/** An encoder that is missing or fails to load. */
 export class UnusableEncoderError extends EncoderError {
   readonly found: string;
   readonly expected = "one that can";

@@ -1,8 +1,7 @@
 /**
- * Several quantities as one vector: each has a part of the vector, in which its value is a level (see `level-codebook.ts`).
- *
- * The distance of two samples is then the mean change of their quantities, each as a share of its range. Bundling whole vectors, one a
- * quantity and each bound to its name, comes to the same but for noise, since unrelated vectors are nearly orthogonal.
+ * Encodes several quantities as one vector, with one level-coded segment per quantity (see `level-codebook.ts`).
+ * The distance between two samples is the mean change of their quantities, each relative to its range. Binding a full-length vector per
+ * quantity to its name and bundling them gives the same result up to noise, since unrelated vectors are nearly orthogonal.
  */
 
 import { deriveKey } from "../../sim/base/chance.ts";
@@ -15,7 +14,7 @@ import { type EncoderContext, EncoderError } from "./encoder-model.ts";
 import { LevelCodebook } from "./level-codebook.ts";
 import { levelWork } from "./level-hdc.ts";
 
-/** A sample as the levels of its quantities; its components come into being when they are sent. */
+/** A sample stored as one level per quantity; the components are built lazily. */
 class BundledCodeword implements Codeword {
   readonly levels: Uint16Array;
   readonly #codebooks: readonly LevelCodebook[];
@@ -43,7 +42,7 @@ export class LevelBundleEncoder implements Encoder {
   readonly dimensions: number;
   readonly work: Work;
   readonly #quantities: Quantities;
-  /** One a quantity, all equally long. */
+  /** One per quantity, all of equal dimension. */
   readonly #codebooks: readonly LevelCodebook[];
   readonly #steps: number;
   readonly #readings: Float64Array;
@@ -92,7 +91,7 @@ export class LevelBundleEncoder implements Encoder {
     return Number.NaN;
   }
 
-  /** `undefined` where a part is near no level: such a vector is not of this encoder. */
+  /** `undefined` if a segment matches no level, i.e. the vector is from another encoder. */
   #levelsIn(components: Int8Array): Uint16Array | undefined {
     if (components.length !== this.dimensions) return undefined;
     const part = this.#codebooks[0].dimensions;

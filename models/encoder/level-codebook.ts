@@ -1,17 +1,16 @@
 /**
- * A codebook of levels: bipolar vectors whose cosine distances are proportional to the difference of their levels.
- *
- * Level 0 is pseudo-random; each next level flips positions that were never flipped before, half of all positions over
- * the whole codebook. Vectors that differ in k of D signs have the dot product D − 2k, hence the distance 2k/D: levels
- * i and j of L are |i − j|/(L − 1) apart, the first and the last are orthogonal.
- * Source of level hypervectors: A. Rahimi et al., "Hyperdimensional biosignal processing", ICRC 2016; P. Kanerva,
- * "Hyperdimensional computing", Cognitive Computation 1(2), 2009.
+ * Level codebook: bipolar vectors whose cosine distance is proportional to their difference in level.
+ * Level 0 is pseudo-random. Each further level flips positions not flipped before, half of all positions in total. Vectors that differ in k
+ * of D signs have dot product D − 2k and distance 2k/D, so levels i and j of L are |i − j|/(L − 1) apart and the first and last are
+ * orthogonal.
+ * Sources: A. Rahimi et al., "Hyperdimensional biosignal processing", ICRC 2016; P. Kanerva, "Hyperdimensional computing", Cognitive
+ * Computation 1(2), 2009.
  */
 import { bits32, deriveKey, type Key, uniformBelow } from "../../sim/base/chance.ts";
 import { cosineDistance } from "../../sim/base/cosine.ts";
 import type { Codeword } from "../../sim/base/encoder.ts";
 
-/** An interned codeword: one object a level and codebook. */
+/** An interned codeword: one object per level and codebook. */
 export class LevelCodeword implements Codeword {
   readonly components: Int8Array;
   readonly level: number;
@@ -28,18 +27,18 @@ export class LevelCodebook {
   readonly dimensions: number;
   readonly levels: number;
   readonly #base: Int8Array;
-  /** The positions in the order in which rising levels flip them; the first half is ever used. */
+  /** Positions in the order in which they are flipped; only the first half is used. */
   readonly #order: Uint32Array;
   readonly #flipsALevel: number;
   /** Distance by difference of levels. */
   readonly #distances: Float64Array;
-  /** Codewords come into being when first asked for: a long codebook is seldom used whole. */
+  /** Created lazily, since a large codebook is rarely used in full. */
   readonly #codewords: (LevelCodeword | undefined)[];
 
   /**
    * @param dimensions even
    * @param levels at least 2, with levels − 1 dividing dimensions / 2
-   * @throws RangeError where they are not
+   * @throws RangeError otherwise
    */
   constructor(key: Key, dimensions: number, levels: number) {
     this.#flipsALevel = dimensions / 2 / (levels - 1);
@@ -58,7 +57,7 @@ export class LevelCodebook {
     return this.#codewords[level] ?? this.#make(level);
   }
 
-  /** Cosine distance; a look-up where both are of this codebook. */
+  /** Cosine distance; a table lookup if both codewords belong to this codebook. */
   distance(a: Codeword, b: Codeword): number {
     if (a instanceof LevelCodeword && b instanceof LevelCodeword && a.codebook === this && b.codebook === this)
       return this.#distances[Math.abs(a.level - b.level)];
@@ -66,8 +65,8 @@ export class LevelCodebook {
   }
 
   /**
-   * The level whose codeword has the largest dot product with these components (the lower one of two equals), or −1
-   * where none has a positive one: such a vector is not of this codebook. One pass, however many levels there are.
+   * Returns the level with the largest dot product (the lower level on ties), or −1 if none is positive. Takes one pass, regardless of the
+   * number of levels.
    */
   nearestLevel(components: Int8Array): number {
     if (components.length !== this.dimensions) return -1;
@@ -88,7 +87,7 @@ export class LevelCodebook {
     return bestDot > 0 ? best : -1;
   }
 
-  /** The nearest codeword of this codebook, or a new one holding these components where none is near. */
+  /** Returns the nearest codeword, or wraps the components in a new one if no level matches. */
   recognise(components: Int8Array): Codeword {
     const level = this.nearestLevel(components);
     return level < 0 ? { components } : this.codeword(level);
@@ -109,7 +108,7 @@ function randomSigns(key: Key, dimensions: number): Int8Array {
   return Int8Array.from({ length: dimensions }, (_, i) => ((bits32(key, i) & 1) === 1 ? 1 : -1));
 }
 
-/** 0 … length−1 in random order (Fisher & Yates, in Durstenfeld's form). */
+/** Fisher–Yates shuffle (Durstenfeld's form) of 0 … length − 1. */
 function shuffled(key: Key, length: number): Uint32Array {
   const order = Uint32Array.from({ length }, (_, i) => i);
   for (let last = length - 1; last > 0; last--) {

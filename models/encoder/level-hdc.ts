@@ -1,8 +1,6 @@
 /**
- * Level-HDC: encodes scalars as bipolar vectors whose distance is the distance of the values.
- *
- * The range is divided into levels; a value takes the nearest one (values outside take the first or last). Cosine
- * distance is then |Δ|/(high − low) to within one level, at most 1.
+ * Level-HDC: encodes scalars as bipolar hypervectors whose distance is proportional to the difference in value.
+ * A value maps to the nearest level of the range (clamped). The cosine distance is |Δ|/(high − low) to within one level, and at most 1.
  */
 import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
 import { defineModel, describe, type Values } from "../../sim/base/parameters.ts";
@@ -46,7 +44,7 @@ const parameters = describe({
   },
 });
 
-/** `range: auto` is wider than the early samples by this part of their range, half of it on each side. */
+/** `range: auto` widens the range of the early samples by this fraction, half on each side. */
 const AUTO_WIDENING = 0.5;
 
 export class LevelHdcEncoder implements Encoder {
@@ -77,8 +75,8 @@ export class LevelHdcEncoder implements Encoder {
   }
 
   /**
-   * The level nearest to a value, upwards from the middle between two.
-   * @throws RangeError where the value is not a number
+   * Returns the nearest level, rounding half up.
+   * @throws RangeError if the value is NaN
    */
   levelOf(value: number): number {
     if (value >= this.high) return this.levels - 1;
@@ -87,7 +85,7 @@ export class LevelHdcEncoder implements Encoder {
     throw new RangeError("A sample that is not a number has no level.");
   }
 
-  /** The value in the middle of a level. */
+  /** The centre value of a level. */
   valueOf(level: number): number {
     return this.low + ((this.high - this.low) * level) / (this.levels - 1);
   }
@@ -110,7 +108,9 @@ export class LevelHdcEncoder implements Encoder {
   }
 }
 
-/** Cost of one sample with one byte a component, as the kernel counts it: making a vector for each quantity, and comparing it with the last one. */
+/**
+ * Returns the cost of encoding one sample and comparing it with the previous one, counted by running the kernel at one byte per component.
+ */
 export function levelWork(dimensions: number, quantities = 1): Work {
   const tally = new Tally();
   const [base, last, made] = [0, 1, 2].map(() => new Int8Array(dimensions));
@@ -154,7 +154,7 @@ function build(values: Values<typeof parameters>, context: EncoderContext): Leve
   return new LevelHdcEncoder(new LevelCodebook(context.key, dimensions, levels), low, high);
 }
 
-/** The greatest possible number of levels that is not above the asked one. */
+/** The largest valid number of levels not above `levels`. */
 function levelsNear(levels: number, half: number): number {
   let steps = Math.min(levels - 1, half);
   while (half % steps !== 0) steps--;

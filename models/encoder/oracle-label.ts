@@ -1,10 +1,8 @@
 /**
- * Oracle-label: not an encoder of measurements, but a reproduction of a published figure.
- *
- * The published MQTT comparison of the Resonance Protocol (`mqtt_vs_resonance.py`) embeds one of two sentences, chosen
- * by the ground truth of each sample ("normal" or "anomaly"), and so counts 1 + the number of changes of the label:
- * 1,095 packets. No sensor node knows that label. This encoder does the same with two orthogonal codewords, to show
- * where the figure comes from; it can say nothing about values, and refuses samples without ground truth.
+ * Oracle encoder that reproduces a published figure; it does not encode measurements.
+ * The Resonance Protocol's MQTT comparison (`mqtt_vs_resonance.py`) embeds one of two sentences, chosen by each sample's ground-truth label
+ * ("normal" or "anomaly"). It therefore counts 1 + the number of label changes: 1,095 packets. A real node has no access to that label.
+ * This encoder does the same with two orthogonal codewords. It carries no values and rejects samples without ground truth.
  */
 
 import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
@@ -27,7 +25,7 @@ export class OracleLabelEncoder implements Encoder {
     this.#codebook = codebook;
   }
 
-  /** @throws RangeError where the label is neither 0 nor 1: without ground truth there is nothing to reproduce */
+  /** @throws RangeError if the label is neither 0 nor 1 */
   encode(_value: number, label: number): Codeword {
     if (label !== 0 && label !== 1) throw new RangeError(`The label ${label} is no ground truth; it is 0 or 1.`);
     return this.#codebook.codeword(label);
@@ -46,7 +44,7 @@ export class OracleLabelEncoder implements Encoder {
     return this.#codebook.recognise(components);
   }
 
-  /** Always NaN: the distance of two labels has no size in sensor units. */
+  /** Always NaN: a distance between labels has no sensor unit. */
   distanceInSensorUnits(): number {
     return Number.NaN;
   }

@@ -4,8 +4,8 @@ import { defineModel, describe } from "../../sim/base/parameters.ts";
 import type { LossModel } from "./link.ts";
 
 /**
- * Independent losses.
- * @param rate probability that a frame is lost, in [0, 1]
+ * Creates a model of independent frame losses.
+ * @param rate loss probability, in [0, 1]
  */
 export function createBernoulli(rate: number): LossModel {
   return {

@@ -1,4 +1,4 @@
-/** The loss models that a scenario can ask for, by kind. */
+/** Loss models available to a scenario, by kind. */
 import { bernoulli } from "./bernoulli.ts";
 import { gilbertElliott } from "./gilbert-elliott.ts";
 import { none } from "./none.ts";

@@ -20,12 +20,12 @@ import { exp, expm1 } from "../../sim/base/maths.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import type { LossModel } from "./link.ts";
 
-/** e^-37 < 2^-53: what is left of a state's influence is below half the spacing of doubles around one. */
+/** e^-37 < 2^-53: a state's remaining influence is below double precision. */
 const FORGETTING_TIMES = 37;
-/** A bad spell longer than a day is an outage, not a channel; it also keeps epochs below 2^48 µs. */
+/** A burst longer than a day is an outage. The limit also keeps epochs below 2^48 µs. */
 const LONGEST_BURST_US = 86_400_000_000;
 
-/** P(bad in the middle), for one length of interval. */
+/** P(bad at the midpoint) by end states, for one interval length. */
 interface Bridge {
   readonly bothBad: number;
   readonly different: number;

@@ -1,28 +1,26 @@
-/** The interface of a link: a frame's delay, and whether it is lost. */
+/** Interface of link loss models. */
 import type { Key } from "../../sim/base/chance.ts";
 
-/** Loss on links, stateless: a pure function of who sends to whom and when. */
+/** A stateless loss model: a pure function of link and time. */
 export interface LossModel {
   /** The long-run fraction of frames lost, for routing metrics. */
   readonly meanLoss: number;
   /**
-   * Given where nothing but the frame's own draw decides: a frame is lost where `uniformAt(link.frame, startUs, repeat)` is
-   * below this. It says the same as {@link isLost}, to those who draw for many frames at once.
+   * Set if losses are independent: a frame is lost if `uniformAt(link.frame, startUs, repeat)` is below it. Equivalent to {@link isLost},
+   * for callers that draw in bulk.
    */
   readonly frameRate?: number;
   /**
-   * Whether a frame over this link is lost.
-   * @param link the directed link's own key pair, see {@link LinkIdentity}
-   * @param startUs start of the transmission
-   * @param repeat 0 for the first frame of this link at this instant, 1 for the second …
+   * Whether a frame on this link is lost.
+   * @param repeat index among the link's frames that start at the same instant
    */
   isLost(link: LinkIdentity, startUs: number, repeat: number): boolean;
 }
 
-/** A directed link as the loss models see it: two keys, so that chance per frame and state in time are independent. */
+/** RNG keys of a directed link. There are two, so that per-frame draws are independent of the link's state. */
 export interface LinkIdentity {
-  /** Key for draws per frame. */
+  /** For per-frame draws. */
   readonly frame: Key;
-  /** Key for the link's own state over time (the same in both directions). */
+  /** For the link's state over time; shared by both directions. */
   readonly state: Key;
 }

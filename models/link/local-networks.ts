@@ -1,16 +1,16 @@
-/** Networks on which machines in one place talk over TCP, with published times and rates. */
+/** Presets for networks between computers (Ethernet, Wi-Fi, Thunderbolt, internet), with published RTTs and rates. */
 
-/** A network between machines, as their programs meet it. */
+/** A network as seen by applications over TCP. */
 export interface LocalNetwork {
   readonly summary: string;
   readonly source: string;
-  /** Shortest and longest time for a short message there and back, µs. */
+  /** Minimum and maximum RTT of a short message. */
   readonly roundTripUs: readonly [number, number];
-  /** Of a machine's port, or of the channel that all share, bit/s. */
+  /** Rate of a port or of the shared channel, bit/s. */
   readonly bitRate: number;
-  /** What a port of the switch holds back for its machine, bytes; `Infinity`: all there is. */
+  /** Output buffer of a switch port; `Infinity` if unlimited. */
   readonly bufferBytes: number;
-  /** Whether all machines share one channel, which a message passes twice: to the access point, and from there. */
+  /** Whether all machines share one channel, which each message crosses twice (via the access point). */
   readonly sharesChannel?: true;
 }
 
@@ -27,7 +27,7 @@ function cable(summary: string, bitRate: number): LocalNetwork {
   };
 }
 
-/** By the name that scenarios give them. */
+/** The presets, by scenario name. */
 export const localNetworks = {
   gigabit: {
     ...cable("Gigabit Ethernet, with a cheap switch.", 1e9),

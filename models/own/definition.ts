@@ -1,29 +1,28 @@
-/** What all parts of one's own have in common. Node does not check types, so each figure is checked here. */
+/** Shared types and run-time validation rules for user-defined models. Node does not check types, so every value is checked here. */
 import type { Parameters, Values } from "../../sim/base/parameters.ts";
 
-/** What a part says of itself. */
 export interface Described {
-  /** One sentence on what it is. */
+  /** One-sentence description. */
   readonly summary: string;
-  /** Where its figures come from; left out: "own definition". */
+  /** Source of the figures. Default: "own definition". */
   readonly source?: string;
 }
 
-/** A part that scenarios can set. */
+/** A model with settings that a scenario can override. */
 export interface WithSettings<G extends Parameters> extends Described {
-  /** Its settings, with units, bounds and defaults; left out: none. */
+  /** Settings with units, bounds and defaults. */
   readonly parameters?: G;
 }
 
-/** Figures, each of which may be a function of the part's settings. */
+/** Figures that are each either a constant or a function of the settings. */
 export type BySettings<F, G extends Parameters> = { readonly [M in keyof F]: F[M] | ((settings: Values<G>) => F[M]) };
 
-/** A part that scenarios can name by the file whose default export it is. */
+/** A user-defined model. A scenario refers to it by the file that default-exports it. */
 export interface OwnPart<F extends string> extends Described {
   readonly ownKind: F;
 }
 
-/** What is wrong with a member, and the cure; `undefined`: nothing. */
+/** Returns an error message with a remedy, or `undefined` if the value is valid. */
 export type Rule = (value: unknown, member: string) => string | undefined;
 export type Rules = { readonly [member: string]: Rule };
 
@@ -54,7 +53,7 @@ export function optional(inner: Rule): Rule {
   return (value, member) => (value === undefined ? undefined : inner(value, member));
 }
 
-/** An object. A member that has no rule is a slip, which would otherwise go unnoticed. */
+/** Rule for an object. Unknown members are rejected, to catch typos. */
 export function group(rules: Rules): Rule {
   const known = Object.keys(rules).join(", ");
   const isObject = rule(`{ ${known} }`, (value) => typeof value === "object" && value !== null);
@@ -69,14 +68,14 @@ export function group(rules: Rules): Rule {
   };
 }
 
-/** An array of so many, or of any number but none. */
+/** Rule for an array of the given length, or for any non-empty array. */
 export function list(each: Rule, what: string, length?: number): Rule {
   const isList = rule(what, (value: []) => Array.isArray(value) && value.length === (length ?? (value.length || 1)));
   return (value, member) =>
     isList(value, member) ?? Array.from(value as [], (one, i) => each(one, `${member}[${i}]`)).find(Boolean);
 }
 
-/** Points of a curve, the first coordinate rising. */
+/** Rule for the points of a curve, ascending in the first coordinate. */
 export function curve(point: string, second: Rule): Rule {
   const points = list(list(NUMBER, point, 2), `a list of ${point}`);
   const rising = rule("the lowest first", (all: number[][]) => all.every(([at], i) => i === 0 || at > all[i - 1][0]));
@@ -86,18 +85,18 @@ export function curve(point: string, second: Rule): Rule {
     (value as number[][]).map(([, one], i) => second(one, `${member}[${i}][1]`)).find(Boolean);
 }
 
-/** The members of a family's definitions. */
+/** Validation rules for one kind of model. */
 interface Members {
   readonly fixed?: Rules;
   /** These may be functions of the settings. */
   readonly varying?: Rules;
-  /** Settings that every such part has beside its own; left out: it can have none. */
+  /** Settings common to all models of this kind. If omitted, the kind takes no settings. */
   readonly shared?: Parameters;
 }
 
 /**
- * Checks a definition, as far as it does not depend on settings.
- * @throws Error with the place of the definition, as do the functions that it returns: no code of the user's is running then
+ * Validates the parts of a definition that do not depend on settings.
+ * @throws Error with the definition's stack trace. The returned functions use it too, since no user code is on the stack when they run.
  */
 export function defining<F extends string>(ownKind: F, given: WithSettings<Parameters>, members: Members) {
   const { fixed, varying = {}, shared } = members;

@@ -1,4 +1,4 @@
-/** Encoders of one's own, for single readings: a codebook with a vector for each level of a range. */
+/** Figures of a user-defined scalar encoder: a codebook with one vector per level of a range. */
 import { cosineDistance } from "../../sim/base/cosine.ts";
 import type { Codeword, Encoder } from "../../sim/base/encoder.ts";
 import type { Parameters, Values } from "../../sim/base/parameters.ts";
@@ -8,21 +8,24 @@ import * as is from "./definition.ts";
 import { type Draws, drawsOf } from "./sensor.ts";
 
 export interface EncoderFigures {
-  /** The lowest and the highest value that it tells apart. */
+  /** Lowest and highest distinguishable value. */
   readonly range: readonly [number, number];
-  /** Evenly spaced values in that range, its ends among them. A reading counts as the nearest. */
+  /** Number of evenly spaced levels, including both ends. A reading maps to the nearest. */
   readonly levels: number;
-  /** What a node does to encode one sample and compare it with the last: arithmetic, and bytes moved in memory. */
+  /** Cost of encoding one sample and comparing it with the previous one: operations and bytes of memory traffic. */
   readonly work: { readonly operations: number; readonly bytes: number };
 }
 
 export type EncoderDefinition<G extends Parameters> = WithSettings<G> &
   BySettings<EncoderFigures, G> & {
-    /** Makes the function from a value to its vector of −1, 0 and 1. All nodes share it, and its draws. */
+    /** Creates the mapping from a value to a ternary vector. All nodes share it and its random draws. */
     codebook(draws: Draws, settings: Values<G>): (value: number) => ArrayLike<number>;
   };
 
-/** Defines an encoder of one's own, as the default export of its file. @throws Error where a member is wrong */
+/**
+ * Defines a custom encoder, to be a file's default export.
+ * @throws Error if a member is invalid
+ */
 export function defineEncoder<const G extends Parameters = Record<never, never>>(
   definition: EncoderDefinition<G>,
 ): OwnPart<"encoder"> {
@@ -56,7 +59,7 @@ export function defineEncoder<const G extends Parameters = Record<never, never>>
 function encoderOf(codewords: readonly Codeword[], { range, levels, work }: EncoderFigures): Encoder {
   const [low, high] = range;
   const levelWidth = (high - low) / (levels - 1);
-  /** The middle one of those that are equally near. */
+  /** On ties, returns the middle level. */
   const nearestLevel = (components: Int8Array) => {
     const distances = codewords.map((one) => cosineDistance(one.components, components));
     const least = Math.min(...distances);

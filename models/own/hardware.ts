@@ -1,4 +1,4 @@
-/** Boards, batteries and accelerators of one's own: figures from data sheets. */
+/** User-defined boards, batteries and accelerators, specified by data-sheet figures. */
 import type { Parameters } from "../../sim/base/parameters.ts";
 import type { AcceleratorContext, Processor } from "../accelerator/processor.ts";
 import { type Curve, defineCell, defineChargedCell } from "../battery/cell.ts";
@@ -11,7 +11,9 @@ import * as is from "./definition.ts";
 type Some<T> = T extends readonly unknown[] ? T : { readonly [M in keyof T]?: Some<T[M]> };
 type Open = { readonly [member: string]: unknown };
 
-/** A board by what differs from a built-in one. Currents are those of the whole board; a change of `sleepA` moves all others with it. */
+/**
+ * A board defined by its differences from a built-in one. Currents are those of the whole board; changing `sleepA` shifts all the others.
+ */
 export interface BoardDefinition extends Described, Some<Omit<Board, keyof Described>> {
   /** A name from `resonance list boards`. */
   readonly like: string;
@@ -19,7 +21,7 @@ export interface BoardDefinition extends Described, Some<Omit<Board, keyof Descr
 
 const isOpen = (value: unknown): value is Open => typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** Each figure may be left out, or is of the sort that the built-in board has. */
+/** Derives validation rules from a built-in board: every figure is optional and has the same type. */
 function rulesLike(known: object): Rules {
   const ruleOf = (name: string, value: unknown): Rule => {
     if (isOpen(value)) return is.group(rulesLike(value));
@@ -40,7 +42,10 @@ function merged(known: unknown, own: unknown): unknown {
   };
 }
 
-/** Defines a board of one's own, as the default export of its file. @throws Error where a figure is wrong */
+/**
+ * Defines a custom board, to be a file's default export.
+ * @throws Error if a figure is invalid
+ */
 export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
   const names = Object.keys(boardCatalogue);
   const isKnown = is.rule(`one of ${names.join(", ")}`, (name) => names.includes(name));
@@ -65,22 +70,25 @@ export function defineBoard(definition: BoardDefinition): OwnPart<"board"> {
   return board;
 }
 
-/** A battery by its data sheet. Curves are points with straight lines between them, the lowest voltage or temperature first. */
+/** A battery defined by its data sheet. Curves are piecewise linear, ascending in voltage or temperature. */
 export interface BatteryDefinition extends Described {
   /** At room temperature and a light load. */
   readonly capacityMah: number;
-  /** `[V, share]`: the share of that capacity that has come out when the battery has sunk to a voltage. */
+  /** `[V, share]`: fraction of the capacity discharged at each terminal voltage. */
   readonly byVoltage: Curve;
-  /** `[°C, share]`: the share that it gives at a temperature; left out: known at room temperature only. */
+  /** `[°C, share]`: fraction of the capacity available at each temperature. Default: room temperature only. */
   readonly byTemperature?: Curve;
-  /** The share of its capacity that it loses by itself in a year: 0.01 is 1 %. */
+  /** Fraction of the capacity lost per year: 0.01 is 1 %. */
   readonly selfDischarge: number;
   readonly shelfLifeYears: number;
-  /** Whether a solar panel may charge it (`battery.solar`); left out: no. */
+  /** Whether a solar panel can charge it (`battery.solar`). Default: false. */
   readonly isRechargeable?: boolean;
 }
 
-/** Defines a battery of one's own, as the default export of its file. @throws Error where a figure is wrong */
+/**
+ * Defines a custom battery, to be a file's default export.
+ * @throws Error if a figure is invalid
+ */
 export function defineBattery(definition: BatteryDefinition): OwnPart<"battery"> {
   const fixed = {
     capacityMah: is.ABOVE_0,
@@ -104,23 +112,26 @@ export function defineBattery(definition: BatteryDefinition): OwnPart<"battery">
   return { ...part, ...(definition.isRechargeable ? defineChargedCell : defineCell)(sheet) };
 }
 
-/** A chip that encodes beside the board's processor. A call takes its wake-up, and arithmetic or memory, whichever is slower. */
+/** An encoding chip attached to the board. A call takes the wake-up time plus the longer of compute time and memory time. */
 export interface AcceleratorFigures {
-  /** What it sustains; a multiply-accumulate is two. */
+  /** Sustained rate; a multiply-accumulate is two operations. */
   readonly operationsPerS: number;
-  /** Between its memory and its arithmetic units. */
+  /** Memory bandwidth. */
   readonly bytesPerS: number;
-  /** From each call until it computes. */
+  /** Delay from each call to the start of computation. */
   readonly wakeUs: number;
-  /** While it wakes up and computes, beside `sleepW`. */
+  /** Power during wake-up and computation, in addition to `sleepW`. */
   readonly activeW: number;
-  /** All the time. */
+  /** Baseline power, always drawn. */
   readonly sleepW: number;
 }
 
 export type AcceleratorDefinition<G extends Parameters> = WithSettings<G> & BySettings<AcceleratorFigures, G>;
 
-/** Defines an accelerator of one's own, as the default export of its file. @throws Error where a figure is wrong */
+/**
+ * Defines a custom accelerator, to be a file's default export.
+ * @throws Error if a figure is invalid
+ */
 export function defineAccelerator<const G extends Parameters = Record<never, never>>(
   definition: AcceleratorDefinition<G>,
 ): OwnPart<"accelerator"> {

@@ -1,4 +1,4 @@
-/** Sensors of one's own. */
+/** User-defined sensors. */
 import { type Key, uniform } from "../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../sim/base/maths.ts";
 import type { Parameters, Values } from "../../sim/base/parameters.ts";
@@ -8,11 +8,11 @@ import { vibrationParameters } from "../sensor/vibration.ts";
 import type { OwnPart, WithSettings } from "./definition.ts";
 import * as is from "./definition.ts";
 
-/** Seeded chance. */
+/** A seeded random number generator. */
 export interface Draws {
   /** Uniform in [0, 1). */
   random(): number;
-  /** Normal, with a mean of 0 and a standard deviation of 1. */
+  /** Standard normal. */
   normal(): number;
 }
 
@@ -23,14 +23,17 @@ export function drawsOf(key: Key): Draws {
 }
 
 export interface SensorDefinition<G extends Parameters> extends WithSettings<G> {
-  /** Makes the sensor of one node: a function that is called once for each sample, in the order of time, and may keep state. */
+  /** Creates one node's sensor: a function that is called once per sample, in time order, and may keep state. */
   node(
     node: Draws & { readonly name: string; readonly index: number },
     settings: Values<G> & { readonly every: number },
   ): (timeUs: number) => number;
 }
 
-/** Defines a sensor of one's own, as the default export of its file. @throws Error where a member is wrong */
+/**
+ * Defines a custom sensor, to be a file's default export.
+ * @throws Error if a member is invalid
+ */
 export function defineSensor<const G extends Parameters = Record<never, never>>(
   definition: SensorDefinition<G>,
 ): OwnPart<"sensor"> {
@@ -46,7 +49,7 @@ export function defineSensor<const G extends Parameters = Record<never, never>>(
       const times = periodicTimes({ periodUs: settings.every, phaseUs, durationUs });
       const next = definition.node({ name, index, ...drawsOf(key) }, settings);
       check(is.code("(timeUs) => value"), next, "what node() returns");
-      // The engine reads in any order, and again for each protocol.
+      // Cached, because the engine reads in any order and again for each protocol.
       const samples: number[] = [];
       const read = (from: number, to: number, values: Float64Array, labels: Uint8Array) => {
         while (samples.length < to)

@@ -1,4 +1,4 @@
-/** Topologies and placements of one's own. */
+/** User-defined topologies and placements. */
 import type { Parameters, Values } from "../../sim/base/parameters.ts";
 import { centredGateways, type Placement, type PlacementContext, type Position } from "../placement/placement.ts";
 import { EdgeCollection } from "../topology/edges.ts";
@@ -6,20 +6,23 @@ import type { Graph, TopologyContext } from "../topology/topology.ts";
 import type { OwnPart, WithSettings } from "./definition.ts";
 import * as is from "./definition.ts";
 
-/** Who is to be linked, or placed. */
+/** The nodes to link or place. */
 export interface Site {
   readonly count: number;
   readonly names: readonly string[];
-  /** Seeded chance in [0, 1). */
+  /** Seeded, uniform in [0, 1). */
   random(): number;
 }
 
 export interface TopologyDefinition<G extends Parameters> extends WithSettings<G> {
-  /** Pairs of indices into `names`, in which gateways come last. A link works in both directions; one given twice counts once. */
+  /** Returns pairs of indices into `names`, where gateways come last. Links are bidirectional; duplicates are ignored. */
   links(site: Site, settings: Values<G>): readonly (readonly [number, number])[];
 }
 
-/** Defines a topology of one's own, as the default export of its file. @throws Error where a member is wrong */
+/**
+ * Defines a custom topology, to be a file's default export.
+ * @throws Error if a member is invalid
+ */
 export function defineTopology<const G extends Parameters = Record<never, never>>(
   definition: TopologyDefinition<G>,
 ): OwnPart<"topology"> {
@@ -35,14 +38,17 @@ export function defineTopology<const G extends Parameters = Record<never, never>
 }
 
 export interface PlacementDefinition<G extends Parameters> extends WithSettings<G> {
-  /** A position in m for each of `count` nodes and for each gateway. Gateways that are left out stand amid the nodes. */
+  /** Returns a position in m for each node and gateway. If omitted, gateways are centred among the nodes. */
   place(
     site: Site & { readonly gateways: number },
     settings: Values<G>,
   ): { readonly nodes: readonly Position[]; readonly gateways?: readonly Position[] };
 }
 
-/** Defines a placement of one's own, as the default export of its file. @throws Error where a member is wrong */
+/**
+ * Defines a custom placement, to be a file's default export.
+ * @throws Error if a member is invalid
+ */
 export function definePlacement<const G extends Parameters = Record<never, never>>(
   definition: PlacementDefinition<G>,
 ): OwnPart<"placement"> {

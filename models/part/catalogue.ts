@@ -1,14 +1,12 @@
 /**
- * Parts that a scenario can name, with what they typically draw.
- *
- * Where a source gives a mean current at one sample a second, a sample is charged what exceeds the part's sleep in that second. It is
- * spread over {@link BRIEF_US}, an own choice: only the charge matters.
+ * Peripherals available to a scenario, with their typical currents.
+ * If a source gives the mean current at 1 Hz, one sample costs that second's charge above sleep, drawn over {@link SAMPLE_PULSE_US}. Our
+ * choice: only the charge matters.
  */
 import type { Part, SampleDraw } from "./part.ts";
 
 const BRIEF_US = 10_000;
 
-/** The sample of a part that draws `meanA` at one sample a second, and `asleepA` without. */
 function oncePerSecond(meanA: number, asleepA: number): SampleDraw {
   const chargeNc = Math.round((meanA - asleepA) * 1e9);
   return { currentA: chargeNc / 1e3 / BRIEF_US, lastsUs: BRIEF_US };

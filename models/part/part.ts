@@ -1,23 +1,22 @@
-/** A part of a node beside its processor and radio: what a sensor, a display or a regulator draws. */
+/** Current draw of a node's peripherals, such as a sensor, display or regulator. */
 
-/** Currents in A, from the node's battery. */
 export interface Draw {
-  /** As long as the node is up, also while it sleeps. */
+  /** Drawn whenever the node is up, also in sleep. */
   readonly steadyA: number;
-  /** On top of it, whenever the node samples. Left out: nothing. */
+  /** Additional draw per sample, if any. */
   readonly sample?: SampleDraw;
 }
 
-/** What one sample takes. */
+/** The current pulse of one sample. */
 export interface SampleDraw {
   readonly currentA: number;
-  /** From the instant of the sample on, µs. */
+  /** Duration, starting at the sampling instant. */
   readonly lastsUs: number;
 }
 
-/** A part that scenarios can name, with its typical values. */
+/** A catalogue peripheral with its typical values. */
 export interface Part extends Draw {
-  /** What it measures, or what it is, in a word or two: "CO2". */
+  /** Short category, such as "CO2". */
   readonly kind: string;
   readonly summary: string;
   readonly source: string;

@@ -1,4 +1,4 @@
-/** The placements that a scenario can name. A new one needs a file and a line here. */
+/** Node placements available to a scenario. */
 import { file } from "./file.ts";
 import { grid } from "./grid.ts";
 import { line } from "./line.ts";

@@ -1,4 +1,4 @@
-/** Nodes where a file says that they stand: by latitude and longitude, or in metres on a plane. */
+/** Node placement from a file of latitudes and longitudes, or of planar coordinates in metres. */
 
 import { cos, PI } from "../../sim/base/maths.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
@@ -42,12 +42,18 @@ export const file = defineModel({
   },
 });
 
-/** The names in a file, in its order. @throws SettingError where it cannot be used */
+/**
+ * Returns the node names in file order.
+ * @throws SettingError if the file is invalid
+ */
 export function namesPlaced(text: string, path: string): readonly string[] {
   return placesOf(text, path).map(({ name }) => name);
 }
 
-/** The positions in a file, by name. @throws SettingError where it cannot be used */
+/**
+ * Returns the positions by node name.
+ * @throws SettingError if the file is invalid
+ */
 export function placedIn(text: string, path: string): ReadonlyMap<string, Position> {
   const places = placesOf(text, path);
   return new Map(positionsOf(places).map((position, i) => [places[i]!.name, position]));
@@ -72,7 +78,7 @@ function placesOf(text: string, path: string): readonly NamedPlace[] {
   return places;
 }
 
-/** On a plane, in m. Where only some altitudes are known, the others are taken to be in the middle of these. */
+/** Converts to metres. Missing altitudes default to the median of the given ones. */
 function positionsOf(places: readonly NamedPlace[]): readonly Position[] {
   const heights = places.flatMap(({ heightM }) => heightM ?? []).sort((a, b) => a - b);
   const usual = heights[heights.length >> 1];
@@ -83,14 +89,11 @@ function positionsOf(places: readonly NamedPlace[]): readonly Position[] {
 /** The earth's mean radius, m (H. Moritz, Geodetic Reference System 1980). */
 const EARTH_RADIUS_M = 6_371_008.8;
 const RADIANS = PI / 180;
-/** A node so far from the middle of all, and so many times as far as nine in ten of them, is a mistake. Own choice. */
+/** A node is rejected as an outlier if its distance from the centre exceeds both this and a multiple of the 90th percentile. Our choice. */
 const FAR_M = 100_000;
 const TIMES_AS_FAR = 10;
 
-/**
- * Around the middle of all places, east to the right: an equirectangular projection. Distances in a field of 100 km are off by
- * less than 1 %.
- */
+/** Equirectangular projection around the median position, with x pointing east. The distance error over 100 km is below 1 %. */
 function onPlane(places: readonly NamedPlace[]): readonly Position[] {
   if (places.some(({ isGeographic }) => !isGeographic)) return places.map(({ x, y }) => ({ x, y }));
   const [x0, y0] = [medianOf(places.map(({ x }) => x)), medianOf(places.map(({ y }) => y))];
@@ -98,7 +101,7 @@ function onPlane(places: readonly NamedPlace[]): readonly Position[] {
   return places.map(({ x, y }) => ({ x: turned(x - x0) * eastM, y: (y - y0) * EARTH_RADIUS_M * RADIANS }));
 }
 
-/** @throws SettingError where a place is on no map, or far from all others */
+/** @throws SettingError if a coordinate is out of range or an outlier */
 function checkCoordinates(places: readonly NamedPlace[], path: string): void {
   for (const { name, where, x, y, isGeographic } of places) {
     if (!isGeographic || (Math.abs(y) <= 90 && Math.abs(x) <= 180)) continue;
@@ -131,7 +134,7 @@ function checkFar(places: readonly NamedPlace[], path: string): void {
   });
 }
 
-/** A difference of longitudes across the date line. */
+/** Wraps a longitude difference across the date line. */
 function turned(degrees: number): number {
   return degrees > 180 ? degrees - 360 : degrees < -180 ? degrees + 360 : degrees;
 }

@@ -1,4 +1,4 @@
-/** Nodes on a line, as along a road, a pipe or a tunnel. */
+/** Nodes on a line, as along a road, pipe or tunnel. */
 import { defineModel } from "../../sim/base/parameters.ts";
 import { gatewaysAmong, type Placement, type PlacementContext, type Position } from "./placement.ts";
 

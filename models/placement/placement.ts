@@ -1,34 +1,33 @@
-/** Where nodes stand: positions in m on a plane. */
+/** A node position in m. */
 
 export interface Position {
   readonly x: number;
   readonly y: number;
-  /** Height above some level, the same for all; left out: 0. */
+  /** Height above a common datum. Default: 0. */
   readonly z?: number;
 }
 
-/** What a placement may use while it is built. */
+/** Context in which a placement is built. */
 export interface PlacementContext {
-  /** Number of nodes, gateways not counted. */
+  /** Number of nodes, excluding gateways. */
   readonly count: number;
-  /** Number of gateways. */
   readonly gateways: number;
-  /** Names of the nodes and of the gateways: a file's places refer to them. */
+  /** Node and gateway names, for matching the entries of a file. */
   readonly names?: readonly string[];
   readonly gatewayNames?: readonly string[];
-  /** The text of a file named in the settings. */
+  /** Reads a file named in the settings. */
   text?(path: string): string;
-  /** Draws in [0, 1), in the order in which they are asked for. */
+  /** Sequential uniform draws in [0, 1). */
   readonly random: () => number;
 }
 
-/** The positions of a world's nodes and of its gateways, in the order of the nodes. */
+/** Positions of the nodes and gateways, in index order. */
 export interface Placement {
   readonly nodes: readonly Position[];
   readonly gateways: readonly Position[];
 }
 
-/** The distance of two positions, m. */
+/** Returns the Euclidean distance between two positions. */
 export function distanceM(a: Position, b: Position): number {
   const dx = a.x - b.x;
   const dy = a.y - b.y;
@@ -37,10 +36,7 @@ export function distanceM(a: Position, b: Position): number {
   return Math.sqrt(dx * dx + dy * dy + dz * dz);
 }
 
-/**
- * Positions for gateways that the scenario does not place: one in the centre of the rectangle that the nodes cover,
- * several in the centres of equal cells, in rows.
- */
+/** Default gateway positions: divides the nodes' bounding box into equal cells, row by row, with one gateway at each centre. */
 export function centredGateways(nodes: readonly Position[], gateways: number): readonly Position[] {
   const bounds = boundsOf(nodes);
   const columns = Math.ceil(Math.sqrt(gateways));
@@ -57,10 +53,7 @@ export function centredGateways(nodes: readonly Position[], gateways: number): r
   return placed;
 }
 
-/**
- * Where gateways of a line or a grid stand: in the middle, but for a single one with a single node, which would stand on it. They are
- * one spacing apart.
- */
+/** Centres the gateways of a line or grid. With a single node, a single gateway is offset by one spacing so that they do not coincide. */
 export function gatewaysAmong(nodes: readonly Position[], gateways: number, spacing: number): readonly Position[] {
   return nodes.length === 1 && gateways === 1 ? [{ x: -spacing, y: 0 }] : centredGateways(nodes, gateways);
 }

@@ -4,10 +4,10 @@ import { SettingError } from "../../sim/base/setting-error.ts";
 import { centredGateways, type Placement, type PlacementContext, type Position } from "./placement.ts";
 
 const coordinate = { type: "quantity", dimension: "length", doc: "Along x, then along y." } as const satisfies Quantity;
-/** Lengths have no sign: the corner of the field is at 0 m, 0 m. */
+/** Lengths are non-negative, so the field's corner is at 0 m, 0 m. */
 const point = { type: "list", of: coordinate, doc: "A point, [x, y].", minimumLength: 2, maximumLength: 2 } as const;
 
-/** The catalogue entry `points`. */
+/** Positions listed explicitly in the scenario. */
 export const points = defineModel({
   summary: "point by point, as [[0 m, 0 m], [25 m, 10 m]]",
   source: "own definition",

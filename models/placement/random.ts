@@ -1,4 +1,4 @@
-/** Nodes anywhere in a rectangle, each independently of the others. */
+/** Nodes placed independently and uniformly in a rectangle. */
 import { defineModel } from "../../sim/base/parameters.ts";
 import { centredGateways, type Placement, type PlacementContext, type Position } from "./placement.ts";
 

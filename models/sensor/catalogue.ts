@@ -1,4 +1,4 @@
-/** The sensor models that a scenario can name. A new one needs a file and a line here. */
+/** Sensor models available to a scenario. To add one, write its file and list it here. */
 import { csv } from "./csv/csv.ts";
 import { episodes } from "./episodes.ts";
 import { none } from "./none.ts";

@@ -1,4 +1,4 @@
-/** When episodes begin and end on one node, and how far they push the value: an alternating renewal process. */
+/** Anomaly episodes of one node: start, end and offset, drawn from an alternating renewal process. */
 
 import { deriveKey, type Key, uniform } from "../../sim/base/chance.ts";
 import { exp, exponentialFromUniform } from "../../sim/base/maths.ts";
@@ -14,7 +14,7 @@ export interface EpisodeProcess {
   readonly magnitude: readonly [number, number];
 }
 
-/** When a made-up machine has faults. */
+/** Settings for the timing of a synthetic machine's anomalies. */
 export const faultTimes = describe({
   every: {
     type: "quantity",
@@ -28,20 +28,20 @@ export const faultTimes = describe({
 /** The episodes of one node in time order: disjoint, at least 1 µs apart and 1 µs long. */
 export interface Episodes {
   readonly windows: readonly Window[];
-  /** What each adds to the value, with its sign. */
+  /** Signed offset that each episode adds to the value. */
   readonly offsets: readonly number[];
 }
 
-/** Those of all nodes that have none. */
+/** Shared by all nodes without episodes. */
 const NONE: Episodes = { windows: [], offsets: [] };
 
-/** Some hundred bytes each: more than these would exhaust memory before they tell anything. */
+/** Memory limit: an episode takes a few hundred bytes. */
 const MOST_EPISODES = 10_000_000;
 
 /**
- * The episodes that start before `durationUs`. A node is healthy at time 0. Draw n belongs to episode n, so a longer run
- * has the same episodes and more.
- * @throws SettingError where the settings make more than ten million episodes for one node
+ * Draws the episodes that start before `durationUs`. A node is healthy at time 0. Episode n uses draw n, so a longer run only appends
+ * episodes.
+ * @throws SettingError if more than ten million episodes are expected for one node
  */
 export function drawEpisodes(key: Key, { gapUs, lastsUs, magnitude }: EpisodeProcess, durationUs: number): Episodes {
   if (durationUs / (gapUs + lastsUs) > MOST_EPISODES) throw tooMany(durationUs / (gapUs + lastsUs));
@@ -62,11 +62,11 @@ export function drawEpisodes(key: Key, { gapUs, lastsUs, magnitude }: EpisodePro
     offsets.push(uniform(signKey, n) < 0.5 ? size : -size);
   }
   if (windows.length === 0) return NONE;
-  // Copies are as long as what they hold; lists that grew have room to spare.
+  // Copying drops the arrays' spare capacity.
   return { windows: [...windows], offsets: [...offsets] };
 }
 
-/** The ordinal of the first episode that ends after this instant. */
+/** Returns the index of the first episode that ends after `timeUs`. */
 export function firstEndingAfter({ windows }: Episodes, timeUs: number): number {
   let low = 0;
   let high = windows.length;
@@ -78,16 +78,16 @@ export function firstEndingAfter({ windows }: Episodes, timeUs: number): number 
   return low;
 }
 
-/** The episode that holds at an instant, or −1. */
+/** Returns the index of the episode active at `timeUs`, or −1. */
 export function episodeAt(episodes: Episodes, timeUs: number): number {
   const next = firstEndingAfter(episodes, timeUs);
   return next < episodes.windows.length && episodes.windows[next]![0] <= timeUs ? next : -1;
 }
 
 /**
- * An episode of length L is met by no sample with chance max(0, 1 − L/period); over exponential L with mean m that is
- * 1 − (m/period)·(1 − e^(−period/m)).
- * @param episodes what readers call them
+ * Warns if at least 1 % of the episodes fall between two samples. An episode of length L is missed with probability max(0, 1 − L/period);
+ * for exponential L with mean m, that averages 1 − (m/period)·(1 − e^(−period/m)).
+ * @param episodes the noun to use in the warning
  */
 export function unseenWarning(periodUs: number, lastsUs: number, episodes: string): string[] {
   const unseen = 1 - (lastsUs / periodUs) * (1 - exp(-periodUs / lastsUs));

@@ -1,4 +1,4 @@
-/** Faults that last for a while, whether or not a sample is taken. */
+/** Sensor with anomaly episodes in continuous time, independent of the sampling. */
 import { deriveKey, type Key, normal } from "../../sim/base/chance.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import {
@@ -48,8 +48,8 @@ export const episodesParameters = describe({
 });
 
 /**
- * value(t) = baseline + N(0, noise²) + the shift of the episode that holds at t, if any.
- * The windows are the episodes themselves, also those too short for any sample to fall in.
+ * value(t) = baseline + N(0, noise²) + the offset of the episode active at t, if any.
+ * The ground-truth windows are the episodes, including those too short to contain a sample.
  */
 export const episodes = defineModel({
   summary: "Faults that last for a while, with Gaussian noise",
@@ -62,7 +62,7 @@ export const episodes = defineModel({
       periodUs: every,
       warnings: unseenWarning(every, episode.lasts, "episodes"),
       series(_nodeName, _nodeIndex, key, phaseUs, durationUs) {
-        // All nodes of a run have the same: one object for them.
+        // One object, shared by all nodes of a run.
         if (course.durationUs !== durationUs) course = { ...course, durationUs };
         return new EpisodeSeries(course, key, phaseUs);
       },
@@ -70,22 +70,21 @@ export const episodes = defineModel({
   },
 });
 
-/** What all nodes of a sensor have in common. */
 interface Process {
   readonly periodUs: number;
   readonly baseline: number;
   readonly noise: number;
   readonly faults: EpisodeProcess;
-  /** Of the run. */
+  /** Duration of the run. */
   readonly durationUs: number;
   readonly room: SampleRoom;
 }
 
-/** One node's series. There may be a million: it keeps little, and draws its episodes when they are first asked for. */
+/** One node's series. It is small and draws its episodes lazily, since there may be a million nodes. */
 class EpisodeSeries implements SensorSeries, Source {
   readonly count: number;
   private readonly course: Process;
-  /** The words of its key: as an object of its own it would take three times the memory. */
+  /** The RNG key, inlined: a separate object would take three times the memory. */
   private readonly k0: number;
   private readonly k1: number;
   private readonly phaseUs: number;
@@ -120,7 +119,6 @@ class EpisodeSeries implements SensorSeries, Source {
     else this.kept.read(from, to, values, labels, this);
   }
 
-  /** Computes samples. */
   draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void {
     const { baseline, noise } = this.course;
     const noiseKey = deriveKey(this.key(), "noise");

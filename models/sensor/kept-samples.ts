@@ -1,24 +1,23 @@
-/** Samples that are drawn once and kept: each protocol of a world reads them several times, and so do those who judge it. */
+/** Cache of generated samples, which every protocol and its metrics read several times. */
 
-/** Draws samples. */
 export interface Source {
   /** Fills `values` and `labels` from index 0 with the samples [from, to). */
   draw(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
 }
 
-/** What the samples of a sensor take at most, bytes. Own choice: four million samples, less than a world's other parts. */
+/** Cache limit per sensor. Our choice: four million samples, less than the rest of a world takes. */
 const MOST_BYTES = 36e6;
-/** A value and a label, and what a node's lists take beside them, bytes. */
+/** Size of a value with its label, and fixed overhead per node. */
 const SAMPLE_BYTES = 9;
 const NODE_BYTES = 500;
-/** Samples drawn at once. */
+/** Minimum number of samples generated at once. */
 const BLOCK = 256;
 
-/** The room that the nodes of one sensor share. */
+/** Memory budget shared by the nodes of one sensor. */
 export class SampleRoom {
   private leftBytes = MOST_BYTES;
 
-  /** For so many samples of a node; `undefined` where they do not fit: they are drawn each time. */
+  /** Allocates one node's cache; `undefined` if over budget, in which case samples are regenerated on every read. */
   take(count: number): KeptSamples | undefined {
     const bytes = NODE_BYTES + count * SAMPLE_BYTES;
     if (bytes > this.leftBytes) return undefined;
@@ -27,7 +26,7 @@ export class SampleRoom {
   }
 }
 
-/** One node's samples, drawn as far as somebody has read. */
+/** One node's samples, generated on demand. */
 export class KeptSamples {
   private readonly values: Float64Array;
   private readonly labels: Uint8Array;
@@ -38,14 +37,14 @@ export class KeptSamples {
     this.labels = new Uint8Array(count);
   }
 
-  /** Reads samples as a series does. @param source has those that nobody has read yet */
+  /** Like `SensorSeries.read`; missing samples are drawn from `source`. */
   read(from: number, to: number, values: Float64Array, labels: Uint8Array, source: Source): void {
     if (to > this.drawn) {
       const end = Math.min(this.values.length, Math.max(to, this.drawn + BLOCK));
       source.draw(this.drawn, end, this.values.subarray(this.drawn), this.labels.subarray(this.drawn));
       this.drawn = end;
     }
-    // Mostly a few: a loop copies them faster than the lists' own method.
+    // For the usual few samples, a loop is faster than `TypedArray.set`.
     for (let ordinal = from; ordinal < to; ordinal++) {
       values[ordinal - from] = this.values[ordinal];
       labels[ordinal - from] = this.labels[ordinal];

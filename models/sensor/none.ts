@@ -3,7 +3,7 @@ import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { periodicTimes } from "./periodic-times.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
 
-/** No sample is ever taken: any interval will do. */
+/** Arbitrary: the `none` sensor, for compute-only nodes, takes no samples. */
 const PERIOD_US = 1e6;
 
 export const none = defineModel({

@@ -1,22 +1,22 @@
-/** The instants of a sensor that samples at a fixed interval. */
+/** Sampling instants of a periodic sensor. */
 
-/** Settings of {@link periodicTimes}, all integers in µs. */
+/** All times are integers. */
 export interface Sampling {
   readonly periodUs: number;
   readonly phaseUs: number;
   readonly durationUs: number;
-  /** The series ends after this many samples, even if the run goes on. */
+  /** Maximum length of the series, even if the run continues. */
   readonly mostSamples?: number;
 }
 
-/** The part of a series that says when samples are taken. */
+/** The timing part of a series. */
 export interface PeriodicTimes {
   readonly count: number;
   timeUs(ordinal: number): number;
   countBefore(timeUs: number): number;
 }
 
-/** Sample k is taken at phase + k · period, as long as that is before the end of the run. */
+/** Returns the times phase + k · period that precede the end of the run. */
 export function periodicTimes({ periodUs, phaseUs, durationUs, mostSamples }: Sampling): PeriodicTimes {
   const count = Math.min(
     periodicInstantsBefore(durationUs, phaseUs, periodUs),
@@ -29,7 +29,10 @@ export function periodicTimes({ periodUs, phaseUs, durationUs, mostSamples }: Sa
   };
 }
 
-/** Instants phase + k · period before a time: ⌈(t − phase) / period⌉ by remainder, since a rounded quotient could miss the last one of a long run. */
+/**
+ * Counts the instants phase + k · period before `timeUs`. Computes ⌈(t − phase) / period⌉ via the remainder, since a rounded quotient could
+ * miss the last instant of a long run.
+ */
 export function periodicInstantsBefore(timeUs: number, phaseUs: number, periodUs: number): number {
   const elapsedUs = timeUs - phaseUs;
   if (elapsedUs <= 0) return 0;

@@ -9,7 +9,7 @@ import { PUBLISHED_PROCESS } from "./vibration.ts";
 import { labelledSeries } from "./windows.ts";
 
 const PUBLISHED_SEED = 42;
-/** What sets the series' time axis. */
+/** Source of the default sampling interval. */
 const PUBLISHED_HOUR =
   "12,000 samples in 60 minutes: nick-yudin/resonance-protocol, reference_impl/python/benchmarks/results/comparison.json";
 const BASELINE_HZ = 50;
@@ -19,8 +19,8 @@ const SPIKE_LOW_HZ = 15;
 const SPIKE_SPREAD_HZ = 15;
 
 /**
- * The first `count` samples: u < 0.05 makes an anomaly of 50 + spike, spike = 15 + 15·u, negated where the next u
- * exceeds 0.5; all others are 50 + (−2 + 4·u). The order of operations is the benchmark's: it decides the last bit.
+ * Generates the first `count` samples. If u < 0.05, the sample is an anomaly of 50 + spike, with spike = 15 + 15·u, negated if the next u
+ * exceeds 0.5; otherwise it is 50 + (−2 + 4·u). The order of operations matches the benchmark's to the last bit.
  */
 export function publishedSamples(count: number): { readonly values: Float64Array; readonly labels: Uint8Array } {
   const generator = new Mt19937(PUBLISHED_SEED);
@@ -36,7 +36,7 @@ export function publishedSamples(count: number): { readonly values: Float64Array
   return { values, labels };
 }
 
-/** One node's vibration as published; the scenario's seed has no say in it. */
+/** The published vibration series of one node, independent of the scenario's seed. */
 export const publishedVibration = defineModel({
   summary: "The published benchmark's 12,000 vibration samples, exactly, for one node",
   source: `${PUBLISHED_PROCESS}, drawn from MT19937 seeded with 42`,

@@ -1,81 +1,81 @@
-/** The interface of a sensor: for each node a series of samples with ground truth, the same for every protocol. */
+/** Sensor interface: a series of samples with ground truth for each node, identical for every protocol. */
 import type { Key } from "../../sim/base/chance.ts";
 import type { Symbols } from "../../sim/base/symbols.ts";
 
-/** The samples of one node. Pure: reading twice, in any order or block size, gives the same numbers. */
+/** One node's samples. Reads are pure: order and block size do not affect the values. */
 export interface SensorSeries extends Symbols {
   /** Samples taken before the end of the run. */
   readonly count: number;
-  /** The instant of a sample in µs of the run; strictly rising with the ordinal. */
+  /** Simulation time of a sample; strictly increasing with the index. */
   timeUs(ordinal: number): number;
-  /** How many samples are taken strictly before this instant. */
+  /** Number of samples strictly before `timeUs`. */
   countBefore(timeUs: number): number;
   /** Fills `values` and `labels` (1 = anomalous) from index 0 with the samples [from, to). */
   read(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
-  /** True states of alarm as [startUs, endUs) windows in time order, or `undefined` where the model knows none. */
+  /** Ground-truth alarm windows [startUs, endUs) in time order, if the model has any. */
   readonly windows: readonly (readonly [number, number])[] | undefined;
-  /** What texts, or several quantities, are about; left out where nobody said. */
+  /** Ground-truth subjects of texts or multi-quantity samples, if labelled. */
   readonly subjects?: Subjects | undefined;
-  /** Left out: the samples are not from a log. */
+  /** Set if the samples are replayed from a log. */
   readonly log?: LogPlace | undefined;
 }
 
-/** Where the samples of a series stand in a log, however it is played. */
+/** Maps a replayed series back to its log. */
 export interface LogPlace {
-  /** The log's own node; "" where nodes share the log. */
+  /** The node's name in the log; "" if nodes share the log. */
   readonly source: string;
-  /** Time 0 of the log, µs since 1970 UTC; of a log without dates, as it counts time itself. */
+  /** Time 0 of the log, µs since 1970 UTC; for a log without dates, on its own clock. */
   readonly originUs: number;
-  /** The interval between samples, µs of the log. */
+  /** Sampling interval in log time. */
   readonly periodUs: number;
-  /** µs of the log in one of the run. */
+  /** Log time per unit of simulation time. */
   readonly speedup: number;
-  /** All that the log has of the source, in its own time. One object for all nodes. */
+  /** The source's complete series in log time. Nodes share the object. */
   whole(): SensorSeries;
-  /** The ordinal in the whole of a sample. */
+  /** Maps a sample index to its index in the complete series. */
   ordinalOf(ordinal: number): number;
 }
 
-/** What a node's texts are about: the truth, which no protocol knows. */
+/** Ground-truth subjects of a node's texts, hidden from protocols. */
 export interface Subjects {
-  /** What the sample is about, as a number from 1 on; 0: nothing that matters. */
+  /** A sample's subject ID, from 1; 0 if it is irrelevant. */
   at(ordinal: number): number;
-  /** What the log calls a subject. */
+  /** The subject's name in the log. */
   nameOf(subject: number): string;
-  /** Whether any node said this text about this subject; 0: about nothing that matters. */
+  /** Whether any node produced this text for this subject (0: irrelevant). */
   isAbout(text: number, subject: number): boolean;
 }
 
-/** What a model may use while it is built. */
+/** Context in which a sensor is built. */
 export interface SensorContext {
-  /** The text of a file named in the settings. The caller has read it; the same path gives the same text. */
+  /** Returns the preloaded text of a file named in the settings. */
   text(path: string): string;
-  /** The same in pieces, of a file that is longer than a text can be; `undefined` of any other. */
+  /** Returns a file in chunks if it exceeds the maximum string length, otherwise `undefined`. */
   readonly long?: ((path: string) => Iterable<string> | undefined) | undefined;
 }
 
-/** A sensor model with its settings, ready to give each node its series. */
+/** A configured sensor model, which creates each node's series. */
 export interface Sensor extends Symbols {
-  /** The series' own length in µs, where it has one (a file does). */
+  /** Length of the series, if finite (as for a file). */
   readonly durationUs?: number | undefined;
-  /** Names of the nodes that a file tells apart, in file order; left out: it tells none apart. */
+  /** Node names in file order, if the file distinguishes nodes. */
   readonly nodeNames?: readonly string[] | undefined;
-  /** The interval between samples in µs, nominal where it varies. */
+  /** Sampling interval; nominal if it varies. */
   readonly periodUs: number;
-  /** Things a reader of the results must know (backward timestamps, gaps …), each a sentence. */
+  /** Caveats for the report (backward timestamps, gaps …), one sentence each. */
   readonly warnings: readonly string[];
-  /** The smallest and largest value of the first tenth of all samples (what an encoder range of `auto` looks at); left out: not known in advance. */
+  /** Minimum and maximum of the first tenth of the samples, if known in advance. Used by an encoder's `range: auto`. */
   readonly earlyRange?: readonly [number, number] | undefined;
   /**
-   * The rules of this sensor that decide the outcome, each a sentence; left out: there are none to be told.
-   * @param sensingNodes how many nodes get a series
+   * Modelling assumptions that affect the results, one sentence each.
+   * @param sensingNodes number of nodes that get a series
    */
   assumptions?(sensingNodes: number): readonly string[];
   /**
-   * One node's series.
-   * @param key the node's own key for sensor data
-   * @param phaseUs by how much the node's series is later, µs; one with an end is turned, so that none of it is lost
-   * @param nodeIndex position among the sensing nodes (several nodes sharing one file get different offsets by it)
+   * Creates one node's series.
+   * @param nodeIndex index among the sensing nodes; sets the offset of nodes that share a file
+   * @param key the node's RNG key for sensor data
+   * @param phaseUs delay of the series; a finite series is rotated, so no samples are lost
    */
   series(nodeName: string, nodeIndex: number, key: Key, phaseUs: number, durationUs: number): SensorSeries;
 }

@@ -1,4 +1,4 @@
-/** Vibration with anomalies that come sample by sample, each on its own: the published benchmark's process, freely seeded. */
+/** Vibration with independent single-sample anomalies: the published benchmark's process with any seed. */
 
 import { deriveKey, uniform } from "../../sim/base/chance.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
@@ -6,7 +6,7 @@ import { periodicTimes } from "./periodic-times.ts";
 import type { Sensor, SensorContext } from "./sensor.ts";
 import { labelledSeries } from "./windows.ts";
 
-/** Where the process and its numbers come from. Defaults carry no unit: they are of the unit that a scenario names. */
+/** Source of the process and its defaults. The defaults have no unit and take the scenario's sensor unit. */
 export const PUBLISHED_PROCESS =
   "the published Resonance benchmark's synthetic vibration (baseline 50 Hz ± 2 Hz, 5 % anomalies of ± 15 to 30 Hz)";
 

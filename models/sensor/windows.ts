@@ -1,4 +1,4 @@
-/** Alarm windows, and the samples in them. */
+/** Ground-truth alarm windows: derivation from sample labels, merging and clipping. */
 
 import type { Window } from "../../sim/base/window.ts";
 import type { PeriodicTimes } from "./periodic-times.ts";
@@ -9,9 +9,9 @@ export type { Window };
 const BLOCK = 4096;
 
 /**
- * The maximal runs of anomalous samples as windows: from the first of a run to the instant at which the sample after its
- * last one is due, but not beyond the end of the run.
- * @param read gives the labels of the samples [from, to)
+ * Converts maximal runs of anomalous samples to windows. A window lasts from a run's first sample until the sample after its last is due,
+ * at most to the end of the simulation.
+ * @param read supplies the labels of the samples [from, to)
  */
 export function labelRuns(times: PeriodicTimes, durationUs: number, read: SensorSeries["read"]): Window[] {
   const values = new Float64Array(BLOCK);
@@ -34,7 +34,7 @@ export function labelRuns(times: PeriodicTimes, durationUs: number, read: Sensor
   return windows;
 }
 
-/** A series whose windows are its {@link labelRuns}, found when they are first asked for. */
+/** Creates a series whose windows are computed lazily by {@link windowsFromLabels}. */
 export function labelledSeries(times: PeriodicTimes, durationUs: number, read: SensorSeries["read"]): SensorSeries {
   const windows = lazily(() => labelRuns(times, durationUs, read));
   return {
@@ -46,7 +46,7 @@ export function labelledSeries(times: PeriodicTimes, durationUs: number, read: S
   };
 }
 
-/** Sorted and disjoint: what overlaps or touches becomes one window. */
+/** Sorts windows and merges those that overlap or touch. */
 export function mergeWindows(windows: readonly Window[]): Window[] {
   const merged: Window[] = [];
   for (const [start, end] of [...windows].sort((a, b) => a[0] - b[0] || a[1] - b[1])) {
@@ -57,7 +57,7 @@ export function mergeWindows(windows: readonly Window[]): Window[] {
   return merged;
 }
 
-/** The parts of sorted windows that lie in [0, endUs). */
+/** Clips sorted windows to [0, endUs). */
 export function clipWindows(windows: readonly Window[], endUs: number): Window[] {
   const clipped: Window[] = [];
   for (const [start, end] of windows) {
@@ -68,7 +68,7 @@ export function clipWindows(windows: readonly Window[], endUs: number): Window[]
   return clipped;
 }
 
-/** Calls `make` on the first use only. Nobody can tell when it ran: `make` must be pure. */
+/** Memoises `make`, which must be pure, on first use. */
 export function lazily<T>(make: () => T): () => T {
   let made: { readonly value: T } | undefined;
   return () => {

@@ -1,23 +1,21 @@
 /**
- * Clouds, day by day: which share of the light from above the atmosphere reaches the ground.
- *
- * Such shares are distributed alike wherever their mean is the same (B. Liu, R. Jordan, Solar Energy 4, 1960): exponentially
- * between an overcast and a clear day (P. Bendt, M. Collares-Pereira, A. Rabl, Solar Energy 27, 1981). Days that follow each
- * other resemble each other: their normal scores are a first-order autoregressive process (V. Graham, K. Hollands, T. Unny,
- * Solar Energy 40, 1988). All nodes have one sky.
+ * Daily clearness index: the fraction of extraterrestrial irradiation that reaches the ground, common to all nodes.
+ * Its distribution depends only on its mean (B. Liu, R. Jordan, Solar Energy 4, 1960) and is exponential between an overcast and a clear
+ * day (P. Bendt, M. Collares-Pereira, A. Rabl, Solar Energy 27, 1981). The normal scores of successive days form an AR(1) process (V.
+ * Graham, K. Hollands, T. Unny, Solar Energy 40, 1988).
  */
 import { type Key, normal } from "../../sim/base/chance.ts";
 import { erfc, exp, expm1, ln } from "../../sim/base/maths.ts";
 
-/** What gets through on the darkest days (Bendt et al.). */
+/** Minimum clearness index (Bendt et al.). */
 const OVERCAST = 0.05;
-/** Correlation of two days that follow each other. Own choice, after Graham et al., who found about the same in all climates. */
+/** Lag-one autocorrelation. Our choice, after Graham et al., who found similar values in all climates. */
 const PERSISTENCE = 0.3;
 const BISECTIONS = 60;
 
 export class Clouds {
   private readonly key: Key;
-  /** Of each day from the first on, how it ranks among all days: 0 the darkest, 1 the clearest. */
+  /** Each day's quantile rank: 0 is darkest, 1 clearest. */
   private readonly ranks: number[] = [];
   private score = 0;
 
@@ -26,10 +24,10 @@ export class Clouds {
   }
 
   /**
-   * The day's clearness.
-   * @param day from 0 on
-   * @param mean of such days
-   * @param clearest what reaches the ground on a day without clouds
+   * Returns a day's clearness index.
+   * @param day 0-based
+   * @param mean mean clearness of such days
+   * @param clearest clearness under a cloudless sky
    */
   clearnessOf(day: number, mean: number, clearest: number): number {
     return quantile(this.rankOf(day), mean, clearest);
@@ -46,7 +44,7 @@ export class Clouds {
   }
 }
 
-/** The clearness below which a share `rank` of all days stays. */
+/** Inverse CDF of the clearness index. */
 function quantile(rank: number, mean: number, clearest: number): number {
   const width = clearest - OVERCAST;
   const at = (mean - OVERCAST) / width;
@@ -57,7 +55,7 @@ function quantile(rank: number, mean: number, clearest: number): number {
   return OVERCAST + (width * ln(1 + rank * expm1(slope))) / slope;
 }
 
-/** The exponent of a density on 0 … 1 that has this mean. */
+/** Solves for the exponent of an exponential density on [0, 1] with this mean. */
 function slopeFor(mean: number): number {
   let [low, high] = [-700, 700];
   for (let step = 0; step < BISECTIONS; step++) {

@@ -1,23 +1,23 @@
-/** A solar panel that charges a node's battery: its settings, and the current that it gives in each step of a run. */
+/** Solar panel that charges a node's battery: settings and charging current per time step. */
 import type { Key } from "../../sim/base/chance.ts";
 import { describe, setting, type Values } from "../../sim/base/parameters.ts";
 import { Clouds } from "./clouds.ts";
 import { aboveAir, clearSky, onPanel, type Site, sunPosition } from "./sun.ts";
 
-/** What charges a battery from outside. The current is constant within each step of {@link stepUs}. */
+/** A charging source whose current is constant within each step of {@link stepUs}. */
 export interface Panel {
   readonly stepUs: number;
-  /** Share of its charge from which an emptied battery carries its node again. */
+  /** State of charge at which a depleted node restarts. */
   readonly restart: number;
-  /** Whether its clouds are the default's, which are no winter's. */
+  /** Whether the default clearness is used, which is too high for winter. */
   readonly hasDefaultClearness?: boolean;
-  /** @param step from the begin of the run, 0 on */
+  /** @param step 0-based, from the start of the run */
   currentA(step: number): number;
 }
 
 const DEFAULT_CLEARNESS_PERCENT = 50;
 const CLEARNESS_OF_MONTHS = "months have from 25 % (December in London) to 75 % (June in Phoenix)";
-/** What those who leave the clearness at its default should know. */
+/** Caveat shown when the clearness is left at its default. */
 export const DEFAULT_CLEARNESS_NOTE = `The default clearness, ${DEFAULT_CLEARNESS_PERCENT} %, is no winter's: ${CLEARNESS_OF_MONTHS}.`;
 
 /** The settings of `battery.solar`. */
@@ -77,7 +77,7 @@ export const solarSettings = describe({
   },
 });
 
-/** The setting of every battery model. */
+/** The `solar` setting, common to battery models. */
 export const solar = setting({
   type: "group",
   doc: "A solar panel that charges the battery. Lithium-ion cells lose some 3 % a month: set selfDischarge too.",
@@ -89,23 +89,22 @@ const STEP_MIN = 10;
 const US_PER_MIN = 60_000_000;
 const MS_PER_DAY = 86_400_000;
 const STEPS_A_DAY = 1440 / STEP_MIN;
-/** Light at which a panel gives its peak power, W/m². */
+/** Irradiance at which peak power is rated, W/m². */
 const PEAK_LIGHT = 1000;
 const DAYS_BEFORE_MONTH = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334];
 const DAYS_A_YEAR = 365.2425;
 
-/** Of a lithium-ion cell, on average, V. Boards draw their currents from it, too. */
+/** Mean voltage of a lithium-ion cell; board currents are drawn at this voltage too. */
 const CELL_V = 3.7;
 
-/** When a panel charges. */
 export interface Charging {
-  /** ms since the Unix epoch at the begin of the run. */
+  /** Start of the run, Unix time. */
   readonly epochMs: number;
-  /** Of the clouds. */
+  /** RNG key of the clouds. */
   readonly key: Key;
 }
 
-/** A panel with these settings. All panels of one key are under one sky. */
+/** Creates a panel. Panels with the same key have the same clouds. */
 export function createPanel(settings: Values<typeof solarSettings>, { epochMs, key }: Charging): Panel {
   const { panel, efficiency, restart, clearness } = settings;
   const clouds = new Clouds(key);
@@ -130,7 +129,10 @@ export function createPanel(settings: Values<typeof solarSettings>, { epochMs, k
   };
 }
 
-/** Light on a panel in each step of a day, W/m². @param drawn the day's clearness, by what it would be without clouds */
+/**
+ * Irradiance on the panel in each step of a day, W/m².
+ * @param drawClearness maps the cloudless clearness to the day's actual one
+ */
 function lightOfDay(site: Site, day: number, drawn: (clearest: number) => number): Float64Array {
   const suns = Array.from({ length: STEPS_A_DAY }, (_, step) =>
     sunPosition(site, day, ((step + 0.5) * 24) / STEPS_A_DAY),
@@ -143,7 +145,10 @@ function lightOfDay(site: Site, day: number, drawn: (clearest: number) => number
   return Float64Array.from(suns, (sun) => onPanel(site, sun, through * clearSky(sun), clearness));
 }
 
-/** From 1 on; good to a day. @param days since 1970-01-01 */
+/**
+ * 1-based; accurate to one day.
+ * @param days since 1970-01-01
+ */
 function dayOfYear(days: number): number {
   return 1 + Math.floor(days - Math.floor(days / DAYS_A_YEAR) * DAYS_A_YEAR);
 }

@@ -1,4 +1,4 @@
-/** The topologies that a scenario can ask for, by kind. */
+/** Topologies available to a scenario, by kind. */
 import { chords } from "./chords.ts";
 import { complete } from "./complete.ts";
 import { file } from "./file.ts";

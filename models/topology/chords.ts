@@ -1,9 +1,7 @@
 /**
- * A line with random short cuts: the mesh of the published gossip program.
- *
- * Source: nick-yudin/resonance-protocol, `reference_impl/python/basic/gossip.py` (ten nodes, probability 0.3): after the
- * line, each node in turn draws whether it makes one more link, and if so its target among all nodes; drawing itself or
- * a node it is linked with already adds nothing.
+ * A line with random shortcuts, as in the published gossip program.
+ * Source: nick-yudin/resonance-protocol, `reference_impl/python/basic/gossip.py` (ten nodes, probability 0.3). Each node in turn adds, with
+ * that probability, a link to a uniformly drawn node; self-loops and duplicates are dropped.
  */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { linkInLine } from "./line.ts";

@@ -3,7 +3,7 @@ import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./edges.ts";
 import type { Graph, TopologyContext } from "./topology.ts";
 
-/** The catalogue entry `complete`. */
+/** The complete graph, as for machines on one switch. */
 export const complete = defineModel({
   summary: "Each node linked with every other, as machines are on one switch.",
   source: "own definition (the complete graph)",

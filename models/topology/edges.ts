@@ -1,10 +1,10 @@
 /** Builds graphs from edges, for the topology models. */
 import { type Graph, TopologyError } from "./topology.ts";
 
-/** More edges than this are refused: their neighbour lists alone would take about 200 MB. */
+/** Memory limit: the adjacency lists alone would take about 200 MB. */
 export const MAXIMUM_EDGES = 10_000_000;
 
-/** Undirected edges being collected. Looking one up costs the smaller of its two vertices' degrees. */
+/** Builder of undirected graphs. An edge lookup is linear in the smaller degree of its endpoints. */
 export class EdgeCollection {
   readonly order: number;
   readonly #neighbours: number[][];
@@ -23,28 +23,28 @@ export class EdgeCollection {
     return this.#neighbours[small].includes(other);
   }
 
-  /** Adds an edge that the caller knows to be new and no loop. */
+  /** Adds an edge without checking for duplicates or self-loops. */
   addNew(a: number, b: number): void {
     this.#neighbours[a].push(b);
     this.#neighbours[b].push(a);
   }
 
-  /** Adds an edge unless it is a loop or already there; returns whether it was added. */
+  /** Adds an edge unless it is a self-loop or duplicate; returns whether it was added. */
   add(a: number, b: number): boolean {
     if (a === b || this.has(a, b)) return false;
     this.addNew(a, b);
     return true;
   }
 
-  /** Removes an edge that is there. */
+  /** Removes an existing edge. */
   remove(a: number, b: number): void {
     dropFrom(this.#neighbours[a], b);
     dropFrom(this.#neighbours[b], a);
   }
 
-  /** The graph of all edges, neighbours ascending. */
+  /** Returns the graph with sorted adjacency lists. */
   toGraph(): Graph {
-    // Copies are as long as what they hold; lists that grew have room to spare.
+    // Copying drops the arrays' spare capacity.
     return { order: this.order, neighbours: this.#neighbours.map((list) => [...list].sort((a, b) => a - b)) };
   }
 }
@@ -55,7 +55,7 @@ function dropFrom(list: number[], vertex: number): void {
 }
 
 /**
- * Refuses a graph that would not fit into memory, before any of it is made.
+ * Rejects a graph that would not fit in memory, before it is built.
  * @throws TopologyError at the setting `path`
  */
 export function checkEdgeCount(edges: number, path: readonly string[]): void {

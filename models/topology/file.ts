@@ -1,9 +1,8 @@
 /**
- * Links as a text file lists them: two node names a line, separated by blanks or a comma, and how good the link is where that
- * is known. `#` at the start of a line or after a blank begins a comment; empty lines mean nothing. Links work both ways, so
- * each is listed once; one with a quality may be listed for each direction.
- *
- * A file whose first line names columns is a neighbour table, as meshes report it: a node, whom it hears, and how well.
+ * Topology from a text file. Each line has two node names, separated by spaces or a comma, and optionally a link quality. `#` at the start
+ * of a line or after a space begins a comment; empty lines are ignored. Links are bidirectional and listed once, except that a quality may
+ * be given per direction.
+ * A file with a header line is read as a neighbour table, as mesh firmware reports it: receiver, transmitter and link quality.
  */
 
 import { defineModel, describe } from "../../sim/base/parameters.ts";
@@ -13,7 +12,7 @@ import { type Quality, type QualityKind, qualityOf } from "../../src/files/site/
 import { EdgeCollection } from "./edges.ts";
 import { type MeasuredGraph, type TopologyContext, TopologyError } from "./topology.ts";
 
-/** Names shown in a message before it says how many more there are. */
+/** Maximum number of names listed in an error message. */
 const NAMES_SHOWN = 8;
 
 /** The catalogue entry `file`. */
@@ -57,7 +56,7 @@ export const file = defineModel({
   },
 });
 
-/** The names in a file, in the order in which they come. */
+/** Returns the node names in order of appearance. */
 export function namesInFile(text: string, path: string): readonly string[] {
   const measured = neighbourTable(text, path);
   if (measured !== undefined) return [...new Set(measured.flatMap(({ hearer, heard }) => [hearer, heard]))];
@@ -129,10 +128,10 @@ function someOf(names: readonly string[]): string {
   return names.length > NAMES_SHOWN ? `${shown} and ${names.length - NAMES_SHOWN} more` : shown;
 }
 
-/** How well each neighbour is heard, link by link and direction by direction, while a file is read. */
+/** Collects the quality of each directed link while a file is read. */
 class LinkQualities {
   private readonly order: number;
-  /** By hearer and heard, every value that the file has. */
+  /** All values in the file, by receiver and transmitter. */
   private readonly values = new Map<number, number[]>();
   kind: QualityKind | undefined;
 
@@ -147,7 +146,7 @@ class LinkQualities {
     else values.push(value);
   }
 
-  /** The graph of all that were heard. Where a direction is not listed, it is as good as the other. */
+  /** Uses each link's median quality. A missing direction takes the quality of the reverse one. */
   toGraph(): MeasuredGraph {
     const edges = new EdgeCollection(this.order);
     for (const key of this.values.keys()) edges.add(Math.floor(key / this.order), key % this.order);
@@ -160,14 +159,13 @@ class LinkQualities {
   }
 }
 
-/** Of an even number of values, the mean of both in the middle. */
 function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted.length >> 1;
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
-/** The graph of links that were measured. @param vertexOf throws where there is no such node */
+/** @param vertexOf throws for an unknown node */
 function graphOfLinks(
   links: readonly MeasuredLink[],
   order: number,

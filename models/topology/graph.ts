@@ -1,39 +1,39 @@
-/** Pure questions about a graph: distances in hops, connectivity and middle. */
+/** Graph construction and algorithms: hop distances, connectivity and centre. */
 import type { Graph } from "./topology.ts";
 
-/** Up to this order (and this many visits of edges) every vertex is asked; beyond it, a bounded number of sweeps is made. */
+/** Limits on vertices and edge visits for the exact centre; larger graphs get a bounded number of BFS sweeps. */
 const EXACT_ORDER = 2000;
 const EXACT_VISITS = 200_000_000;
-/** Sweeps made to find the middle of a large graph, where they do not prove it earlier. */
+/** Maximum number of sweeps to find the centre of a large graph. */
 const CENTRE_SWEEPS = 32;
 
-/** Hops from `source` to every vertex, −1 where there is no way. */
+/** Returns the hop count from `source` to every vertex; −1 if unreachable. */
 export function hopDistances(graph: Graph, source: number): Int32Array {
   const distances = new Int32Array(graph.order);
   sweep(graph, source, distances, new Int32Array(graph.order));
   return distances;
 }
 
-/** The lowest vertex that cannot be reached from vertex 0, or `undefined` where all can. */
+/** Returns the lowest vertex unreachable from vertex 0, or `undefined` if the graph is connected. */
 export function unreachableVertex(graph: Graph): number | undefined {
   if (graph.order === 0) return undefined;
   const vertex = hopDistances(graph, 0).indexOf(-1);
   return vertex < 0 ? undefined : vertex;
 }
 
-/** The name of the first node that cannot be reached from the first one, for a message; `undefined` where all can. */
+/** Like {@link unreachableVertex}, but returns the node's name. */
 export function unreachableName(graph: Graph, names: readonly string[]): string | undefined {
   const vertex = unreachableVertex(graph);
   return vertex === undefined ? undefined : names[vertex];
 }
 
-/** A part of a graph that hangs together, and which of the whole's vertices its own are. */
+/** A connected component, with each vertex's index in the full graph. */
 export interface Piece {
   readonly graph: Graph;
   readonly vertices: readonly number[];
 }
 
-/** The piece with the most vertices; of several, the one with the lowest. */
+/** Returns the largest connected component; on ties, the one with the lowest vertex. */
 export function largestPiece(graph: Graph): Piece {
   const isSeen = new Uint8Array(graph.order);
   let vertices: readonly number[] = [];
@@ -60,11 +60,10 @@ export function edgeCount(graph: Graph): number {
 }
 
 /**
- * The vertex of least eccentricity, the lowest where several share it; 0 where the graph is not connected.
- *
- * Beyond {@link EXACT_ORDER} vertices candidates are tried in turn, starting from both ends of a double sweep: each sweep
- * bounds all eccentricities from below, and the vertex with the lowest bound is tried next. A candidate that meets its
- * bound is proven to be the answer; after {@link CENTRE_SWEEPS} sweeps the best candidate seen is taken, unproven.
+ * Returns the vertex of minimum eccentricity (the lowest on ties), or 0 if the graph is disconnected.
+ * Above {@link EXACT_ORDER} vertices, the search starts with a double sweep. Each sweep gives a lower bound on all eccentricities, and the
+ * vertex with the lowest bound is tried next. A candidate that meets its bound is optimal; after {@link CENTRE_SWEEPS} sweeps, the best so
+ * far is returned without proof.
  */
 export function centre(graph: Graph): number {
   if (graph.order === 0) throw new RangeError("an empty graph has no centre");
@@ -97,7 +96,7 @@ function boundedCentre(graph: Graph): number {
     if (hops < least || (hops === least && tried < best)) [best, least] = [tried, hops];
     if (sweeps > 0 && hops === bounds[tried]) return tried;
     raise(bounds, distances);
-    // Sweeping from the far end as well is what lifts the bounds of everything beyond the candidate.
+    // A sweep from the far end raises the bounds of the vertices beyond the candidate.
     sweep(graph, farthest, distances, queue);
     raise(bounds, distances);
     tried = lowest(bounds);
@@ -121,7 +120,7 @@ function lowest(bounds: Int32Array): number {
   return best;
 }
 
-/** Breadth-first search: fills `distances`; returns the lowest of the farthest vertices, at `Infinity` hops if any is out of reach. */
+/** Fills `distances` and returns the lowest of the farthest vertices; `hops` is `Infinity` if any is unreachable. */
 function sweep(
   graph: Graph,
   source: number,

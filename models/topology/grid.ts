@@ -3,10 +3,10 @@ import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
-/** A ring of two would link the same pair twice. */
+/** Wrapping two rows or columns would link the same pair twice. */
 const SMALLEST_RING = 3;
 
-/** The catalogue entry `grid`. */
+/** A square lattice with up to four neighbours per node, or a torus. */
 export const grid = defineModel({
   summary: "Nodes in rows and columns, each linked with those left, right, above and below.",
   source: "own definition (the square lattice, or with `wrap` the torus)",

@@ -1,4 +1,4 @@
-/** Nodes in a row, each linked with the one before and the one after. */
+/** Deterministic topologies: line, ring, grid and complete graph. */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { EdgeCollection } from "./edges.ts";
 import type { Graph, TopologyContext } from "./topology.ts";

@@ -1,17 +1,15 @@
 /**
- * Nodes scattered over a square, linked where they are near each other.
- *
- * Source: E. Gilbert, "Random plane networks", J. SIAM 9 (1961). Points are uniform in the unit square; two are linked
- * within a radius. Whether the network hangs together is left to chance: ask `isConnected`.
+ * Random geometric graph: points uniform in the unit square, linked within a radius. The result may be disconnected.
+ * Source: E. Gilbert, "Random plane networks", J. SIAM 9 (1961).
  */
 import { PI } from "../../sim/base/maths.ts";
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
-/** √2, the square's diagonal: everybody hears everybody. */
+/** The square's diagonal, which gives the complete graph. */
 const LONGEST_RADIUS = Math.sqrt(2);
-/** Halvings that take an interval of length one below the spacing of doubles. */
+/** Enough to reach double precision on the unit interval. */
 const HALVINGS = 60;
 /** Cells are wider than the radius by a thousandth, so that rounding cannot put neighbours two cells apart. */
 const CELL_MARGIN = 1.001;
@@ -59,7 +57,6 @@ function chanceWithin(radius: number): number {
   return radius > 1 ? 1 : radius * radius * (PI - (8 * radius) / 3 + (radius * radius) / 2);
 }
 
-/** The radius at which the expected degree is the one asked for. */
 function radiusFor(order: number, meanDegree: number): number {
   const largest = Math.floor(chanceWithin(1) * (order - 1) * 100) / 100;
   if (meanDegree > largest) {
@@ -107,7 +104,7 @@ function linkWithin({ x, y }: Points, radius: number): Graph {
     for (let r = Math.max(0, row(vertex) - 1); r <= Math.min(side - 1, row(vertex) + 1); r++) {
       for (let c = Math.max(0, column(vertex) - 1); c <= Math.min(side - 1, column(vertex) + 1); c++) {
         for (const other of cells[r * side + c]) {
-          if (other >= vertex) break; // a cell's vertices ascend
+          if (other >= vertex) break; // a cell's vertices are sorted
           const [dx, dy] = [x[vertex] - x[other], y[vertex] - y[other]];
           if (dx * dx + dy * dy <= radius * radius) edges.addNew(vertex, other);
         }

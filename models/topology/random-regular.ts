@@ -1,22 +1,20 @@
 /**
- * A random network in which every node has the same number of links.
- *
- * Start: A. Steger, N. Wormald, "Generating random regular graphs quickly", Combinatorics, Probability and Computing 8
- * (1999): free ends are paired at random, pairs that would make a loop or a double link are put back, and where no
- * suitable pair is left all is begun again. Ends are paired in rounds, a shuffle each; small graphs come out skewed by
- * that. So pairs of links then swap their ends many times, a Markov chain whose limit is the uniform distribution over
- * all such graphs (R. Milo et al., "On the uniform generation of random graphs with prescribed degree sequences",
- * arXiv:cond-mat/0312028). Above half of all possible neighbours, the complement is drawn.
+ * Random regular graph.
+ * Stubs are paired at random, rejecting self-loops and duplicate edges, with a restart if no valid pair is left (A. Steger, N. Wormald,
+ * "Generating random regular graphs quickly", Combinatorics, Probability and Computing 8, 1999). Pairing in shuffled rounds biases small
+ * graphs, so double-edge swaps follow: a Markov chain that converges to the uniform distribution (R. Milo et al., "On the uniform
+ * generation of random graphs with prescribed degree sequences", arXiv:cond-mat/0312028). Above half the maximum degree, the complement is
+ * generated.
  */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
-/** Beginnings before giving up; dense graphs need about five. */
+/** Maximum number of restarts; dense graphs need about five. */
 const ATTEMPTS = 200;
-/** Rounds before beginning again; up to about thirty are needed. */
+/** Pairing rounds before a restart; up to about thirty are needed. */
 const ROUNDS = 100;
-/** Swaps tried for each link, after which where it all began no longer shows. */
+/** Swap attempts per edge, enough for the chain to mix. */
 const SWAPS_PER_LINK = 10;
 
 /** The catalogue entry `random-regular`. */
@@ -53,12 +51,12 @@ interface Links {
   readonly ends: Int32Array;
 }
 
-/** One attempt: pairs all free ends, or returns `undefined` where those left over cannot be paired. */
+/** Pairs all stubs, or returns `undefined` if the remaining ones cannot be paired. */
 function pair(order: number, degree: number, random: () => number): Links | undefined {
   const edges = new EdgeCollection(order);
   const ends = new Int32Array(order * degree);
   for (let i = 0; i < ends.length; i++) ends[i] = i % order;
-  // Free ends stand first; those paired gather behind them.
+  // Free stubs come first in `ends`, paired ones after them.
   let free = ends.length;
   for (let round = 0; free > 0; round++) {
     if (round === ROUNDS) return undefined;
@@ -74,7 +72,7 @@ function pair(order: number, degree: number, random: () => number): Links | unde
   return { edges, ends };
 }
 
-/** Replaces links a – b, c – d by a – d, c – b, wherever that makes neither a loop nor a double link. */
+/** Replaces edges a – b, c – d by a – d, c – b, unless that creates a self-loop or duplicate. */
 function swapEnds({ edges, ends }: Links, random: () => number): void {
   const count = ends.length / 2;
   for (let swap = 0; swap < SWAPS_PER_LINK * count; swap++) {

@@ -5,7 +5,7 @@ import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
 const SMALLEST_RING = 3;
 
-/** The catalogue entry `ring`. */
+/** The cycle graph. */
 export const ring = defineModel({
   summary: "Nodes in a circle, each linked with the next.",
   source: "own definition (the cycle graph)",

@@ -1,16 +1,14 @@
 /**
- * A network that grows by preferential attachment: few hubs, many leaves.
- *
- * Source: A.-L. Barabási, R. Albert, "Emergence of scaling in random networks", Science 286 (1999). The paper leaves the
- * start open; here it is the complete graph on m + 1 nodes, so that no node has fewer than m links. Each further node
- * links with m distinct nodes, drawn in proportion to their degrees from a list that names every node once for each of
- * its links. (V. Batagelj, U. Brandes, "Efficient generation of large random networks", Phys. Rev. E 71, 2005.)
+ * Scale-free graph by preferential attachment (A.-L. Barabási, R. Albert, "Emergence of scaling in random networks", Science 286, 1999).
+ * The paper leaves the seed graph open; here it is the complete graph on m + 1 nodes, so every degree is at least m. Each new node links to
+ * m distinct nodes, drawn in proportion to degree from the list of all edge endpoints (V. Batagelj, U. Brandes, "Efficient generation of
+ * large random networks", Phys. Rev. E 71, 2005).
  */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
-/** Repeats drawn before the next fresh name in the list is taken, so that bad luck cannot last for ever. */
+/** After this many rejected draws, the next unused node in the list is taken, which guarantees termination. */
 const BLIND_DRAWS = 1000;
 
 /** The catalogue entry `scale-free`. */
@@ -50,7 +48,7 @@ function grow(order: number, links: number, total: number, random: () => number)
   };
   for (let b = 1; b <= links; b++) for (let a = 0; a < b; a++) link(a, b);
 
-  /** The newest node that linked with each, to tell repeats. */
+  /** The latest node to link to each vertex, for detecting duplicates. */
   const linkedBy = new Int32Array(order);
   for (let newcomer = links + 1; newcomer < order; newcomer++) {
     const choices = named;
@@ -63,7 +61,7 @@ function grow(order: number, links: number, total: number, random: () => number)
   return edges.toGraph();
 }
 
-/** A name from the first `choices` in the list that `newcomer` is not linked with yet. */
+/** Draws a vertex not yet linked to `newcomer` from the first `choices` endpoints. */
 function drawFresh(
   ends: Int32Array,
   choices: number,

@@ -1,15 +1,14 @@
 /**
- * A ring lattice with some links rewired at random: short paths, many triangles.
- *
- * Source: D. Watts, S. Strogatz, "Collective dynamics of 'small-world' networks", Nature 393 (1998). Lap by lap, each
- * node's link to its next, second-next … neighbour moves its far end, with some probability, to a node drawn uniformly
- * among those that the node is not linked with. The number of links stays n·k/2; the network may fall apart.
+ * Watts–Strogatz graph: a ring lattice with randomly rewired links (D. Watts, S. Strogatz, "Collective dynamics of 'small-world' networks",
+ * Nature 393, 1998).
+ * In successive laps, each node's link to its 1st, 2nd … neighbour is rewired with some probability to a uniformly drawn non-neighbour. The
+ * edge count stays n·k/2; the result may be disconnected.
  */
 import { defineModel, describe } from "../../sim/base/parameters.ts";
 import { checkEdgeCount, EdgeCollection } from "./edges.ts";
 import { type Graph, type TopologyContext, TopologyError } from "./topology.ts";
 
-/** Draws made before all candidates are listed instead: either way each is equally likely. */
+/** After this many rejected draws, the candidates are enumerated. Both methods are uniform. */
 const BLIND_DRAWS = 64;
 
 /** The catalogue entry `small-world`. */
@@ -48,7 +47,7 @@ export const smallWorld = defineModel({
   },
 });
 
-/** A node drawn uniformly among those that `vertex` is not linked with; there is at least one. */
+/** Draws a non-neighbour of `vertex` uniformly; at least one must exist. */
 function drawStranger(edges: EdgeCollection, vertex: number, random: () => number): number {
   const isStranger = (other: number) => other !== vertex && !edges.has(vertex, other);
   for (let draw = 0; draw < BLIND_DRAWS; draw++) {

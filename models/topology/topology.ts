@@ -1,33 +1,33 @@
-/** A network as a graph: who is linked with whom. */
+/** Graph types and the interface of topology models. */
 import { ModelError } from "../../sim/base/setting-error.ts";
 import type { QualityKind } from "../../src/files/site/quality.ts";
 
-/** Vertices 0 … order−1 and their neighbours. Undirected: a neighbour's list names you too; lists are ascending, without repeats or loops. */
+/** An undirected graph on vertices 0 … order − 1. Adjacency lists are sorted, without duplicates or self-loops. */
 export interface Graph {
   readonly order: number;
   readonly neighbours: readonly (readonly number[])[];
 }
 
-/** A graph whose links were measured. */
+/** A graph with optional measured link qualities. */
 export interface MeasuredGraph extends Graph {
   readonly measured?: {
     readonly kind: QualityKind;
-    /** Like `neighbours`: how well each neighbour hears the vertex. */
+    /** Parallel to `neighbours`: link quality from the vertex to each neighbour. */
     readonly qualities: readonly (readonly number[])[];
   };
 }
 
-/** What a topology model may use while it is built. */
+/** Context in which a topology is built. */
 export interface TopologyContext {
   /** Number of vertices, gateways included. */
   readonly order: number;
-  /** Draws in [0, 1), in the order in which they are asked for. */
+  /** Sequential uniform draws in [0, 1). */
   readonly random: () => number;
-  /** The text of a file named in the settings. */
+  /** Reads a file named in the settings. */
   text(path: string): string;
-  /** Names of the vertices (a file's edges refer to them). */
+  /** Vertex names, for matching the edges of a file. */
   readonly names: readonly string[];
 }
 
-/** A setting that cannot be satisfied (found while building). `path` is relative to the model's settings. */
+/** An invalid topology setting, detected at build time. `path` is relative to the model's settings. */
 export class TopologyError extends ModelError {}

@@ -1,4 +1,4 @@
-/** What a command found, ready to be shown: plain data that each renderer in this folder can print. */
+/** The result of a command as plain data (tables, conclusion, warnings), which each renderer in this folder can print. */
 
 /** A number in its column's unit, with its confidence interval where it has one. */
 export interface Measured {
@@ -35,17 +35,17 @@ export interface RowGroup {
 export interface Table {
   /** Stable, for programs and anchors. */
   readonly id: string;
-  /** "" where the answer's title says it all. */
+  /** "" if the answer's title is enough. */
   readonly caption: string;
   readonly columns: readonly Column[];
   readonly groups: readonly RowGroup[];
-  /** How to read it, each a sentence. */
+  /** Footnotes, one sentence each. */
   readonly notes: readonly string[];
   /** Whether a terminal shows it only with `--full`. */
   readonly isDetail?: true;
 }
 
-/** Sentences under a title. */
+/** A titled list of sentences. */
 export interface Section {
   /** Stable, for programs. */
   readonly id: string;
@@ -67,7 +67,7 @@ export interface NextCommand {
 
 export interface Answer {
   readonly title: string;
-  /** What was simulated, in a few words each. */
+  /** Short phrases that describe the scenario. */
   readonly facts: readonly string[];
   /** The first is the main one, and comes before the headline. */
   readonly tables: readonly Table[];

@@ -1,13 +1,13 @@
-/** The numbers of a table as text, the same in every format. */
+/** Formats the numbers of a table, identically for every output format. */
 import { count, NOT_AVAILABLE, outward } from "../number.ts";
 import type { Cell, Column, Measured } from "./answer.ts";
 
 const DIGITS = 3;
-/** Beyond this, more decimals of a narrow interval tell nothing. */
+/** Extra decimals shown for a narrow interval. */
 const EXTRA_DECIMALS_MAX = 1;
-/** An interval whose two sides differ by no more than this factor is shown as ± the longer one. Own choice. */
+/** An interval whose two sides differ by at most this factor is shown as ± the longer one. Our choice. */
 const SYMMETRIC = 1.5;
-/** So is one whose longer side is within this share of the value. Own choice. */
+/** An interval whose longer side is within this fraction of the value is also shown with ±. Our choice. */
 const NARROW = 0.1;
 
 function decimalsOf(value: number): number {

@@ -1,4 +1,4 @@
-/** An answer as parts of a page. */
+/** Renders an answer as HTML sections. */
 import { bullets, type Html, html, tight } from "../page/html.ts";
 import type { Answer, Cell, Table } from "./answer.ts";
 import { cellText, digitsOf } from "./cells.ts";

@@ -27,7 +27,7 @@ const REPLACEMENTS: { readonly [character: string]: string } = {
   θ: "$\\theta$",
 };
 
-/** Text that LaTeX sets as it is. */
+/** Escapes text for LaTeX. */
 export function latexText(text: string): string {
   return printable(text).replace(
     /[^A-Za-z0-9 ]/gu,

@@ -3,7 +3,7 @@ import { printable } from "../text.ts";
 import type { Answer, Table } from "./answer.ts";
 import { cellText, columnTitle } from "./cells.ts";
 
-/** Text that Markdown shows as it is. */
+/** Escapes text for Markdown. */
 export function markdownText(text: string): string {
   return printable(text).replace(/[\\`*_[\]<>|#~&$]/g, "\\$&");
 }

@@ -17,7 +17,7 @@ export interface TerminalOptions extends TableOptions {
   readonly isFull?: boolean;
 }
 
-/** Rows of a table in the short form: about one screen. Own choice. */
+/** Row limit of the short form: about one screen. Our choice. */
 const ROWS_MAX = 48;
 const LABEL_WIDTH_MIN = 20;
 const GAP = "  ";
@@ -106,14 +106,14 @@ export function tableLines(table: Table, width: number, style: Style, isFull = t
   ];
 }
 
-/** The title above the unit; the last word of a title that is wider than its numbers goes down too. */
+/** Two header lines: title, then unit. If the title is wider than the cells, its last word moves down. */
 function headLines(title: string, unit: string, cellWidth: number): readonly [string, string] {
   const at = title.lastIndexOf(" ");
   if (at < 0 || widthOf(title) <= cellWidth) return [title, unit];
   return [title.slice(0, at), `${title.slice(at + 1)} ${unit}`.trim()];
 }
 
-/** Whole groups while they fit, and a part of the first one at least. */
+/** The leading groups that fit in ROWS_MAX; the first is truncated if necessary. */
 function firstGroups(groups: Table["groups"]): Table["groups"] {
   let rows = 0;
   return groups.flatMap((group, i) => {

@@ -1,4 +1,4 @@
-/** The picture: the prices from which deciding pays, by encoder and processor, among the prices of messages. */
+/** Chart of the break-even message energy by encoder and processor, against the radios' message energies. */
 import type { BreakEven, Decision } from "../../src/experiment/break-even/study.ts";
 import type { Chart } from "../charts/chart.ts";
 import { legendOf, siWithUnit, specOf } from "../charts/parts.ts";
@@ -7,15 +7,15 @@ import { payingPriceJ } from "./finding.ts";
 
 const ROW_PX = 30;
 
-/** px of the bars in the picture for phones; names of processors take as much as is left. */
+/** Plot width on phones; processor names take the rest. */
 const PHONE_PX = 215;
 
-/** The picture for phones: as wide as they are, so that its text can be read. */
+/** Returns the narrow variant of the chart, legible on phones. */
 export function phoneChart(study: BreakEven): Chart {
   return { ...breakEvenChart(study, LABEL_GAP_PHONE), width: PHONE_PX };
 }
 
-/** A bar reaches from where nearly all messages are saved, at the best time between samples, to where half are, at the worst. */
+/** Builds the break-even chart. A bar spans from 99 % suppression at the best sampling interval to 50 % at the worst. */
 export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
   const { encoders, messages } = study;
   const bars = encoders.flatMap(({ name, decisions }) =>
@@ -80,7 +80,7 @@ export function breakEvenChart(study: BreakEven, labelGap = LABEL_GAP): Chart {
   };
 }
 
-/** Slanted names need this part of the width between them. */
+/** Minimum spacing of the slanted labels, as a fraction of the width. */
 const LABEL_GAP = 1 / 42;
 const LABEL_GAP_PHONE = 1 / 12;
 
@@ -89,7 +89,7 @@ interface Reach {
   readonly to: number;
 }
 
-/** Prices with a place for their names: in their middle, or right of the name before where that is too near. */
+/** Centres each radio's label on its band, shifted right if too close to the previous one. */
 function withLabels(messages: BreakEven["messages"], bars: readonly Reach[], labelGap: number) {
   const prices = messages.map(({ name, energyJ: [from, to] }) => ({ name, from, to, middle: Math.sqrt(from * to) }));
   const all = [...bars, ...prices];
@@ -104,7 +104,7 @@ function withLabels(messages: BreakEven["messages"], bars: readonly Reach[], lab
     });
 }
 
-/** Names what is not comparable: a core's power leaves out what feeds it. */
+/** Flags figures that are not comparable, such as core-only power. */
 function labelOf({ processor, power, isHypothetical }: Decision, study: BreakEven): string {
   const name = processor === "cpu" ? study.board : processor;
   const notes = [

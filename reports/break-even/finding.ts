@@ -1,15 +1,15 @@
-/** What a study of thinking found: from which price of a message on deciding pays, in numbers and in sentences. */
+/** Break-even thresholds and their wording: the message energy above which encoding a sample to decide on sending it saves energy. */
 import type { BreakEven, MessagePrice, ThinkingEncoder } from "../../src/experiment/break-even/study.ts";
 import { capital, listWords } from "../protocols/words.ts";
 import { energyText, processorText } from "./words.ts";
 
 /**
- * A radio is named only where the answer would hold if deciding took so many times more, or less: so far apart are networks of different
- * shapes on one processor (MLPerf Tiny).
+ * A radio is named only if the conclusion survives this factor in decision energy, the spread between network architectures on one
+ * processor (MLPerf Tiny).
  */
 const MARGIN = 1.5;
 
-/** From which price of a message on each encoder pays, and on which radios: a sentence for all of which the same can be said. */
+/** Describes each encoder's break-even energy and the radios on which it pays off. Encoders with the same conclusion share a sentence. */
 export function findingOf(study: BreakEven): readonly string[] {
   const alike = Map.groupBy(study.encoders, (encoder) => wordsOn(ownDecisionJ(encoder, study), study));
   return [...alike].map(([words, encoders]) => `${capital(listWords(encoders.map(({ name }) => name)))}: ${words}`);
@@ -32,15 +32,15 @@ function wordsOn(decisionJ: number | null, study: BreakEven): string {
   ].join(" ");
 }
 
-/** What deciding takes on the scenario's own processor, at its own time between samples, J; `null` where it cannot keep up. */
+/** Returns the energy per decision on the scenario's processor and sampling interval; `null` if it cannot keep up. */
 export function ownDecisionJ({ decisions }: ThinkingEncoder, { processor }: BreakEven): number | null {
   return decisions.find((one) => one.processor === processor)!.energyJ[0]!;
 }
 
-/** The shares of messages that silence is taken to save: half of them, and nearly all. */
+/** Assumed range of the fraction of messages suppressed. */
 const SILENCE = { least: 0.5, most: 0.99 } as const;
 
-/** The price of a message from which on deciding about each sample pays, J: where nearly all are saved, and where half are. */
+/** Returns the break-even message energy at 99 % and at 50 % suppression. */
 export function payingPriceJ(decisionJ: number): readonly [least: number, most: number] {
   return [decisionJ / SILENCE.most, decisionJ / SILENCE.least];
 }

@@ -1,4 +1,4 @@
-/** The page on thinking before speaking: one file that asks no network for anything and runs no scripts. */
+/** HTML report of the break-even study: one self-contained file without scripts. */
 import type { BreakEven, Decision } from "../../src/experiment/break-even/study.ts";
 import { duration, number } from "../number.ts";
 import { type Html, html, line, tight } from "../page/html.ts";
@@ -11,11 +11,10 @@ import { batchNotes, paceText, processorText, rangeText, shareText } from "./wor
 const OWN_STYLE =
   "@media screen and (min-width:40rem){.picture img{min-width:44rem}}td.words{text-align:left;white-space:normal;min-width:20rem}";
 
-/** Stands above the picture. */
+/** Shown above the chart. */
 const LEGEND =
   "Grey bands show what a message costs on each radio. Each bar is the message energy at which filtering breaks even, from 99 % of messages suppressed (left end) to 50 % (right end). An encoder saves energy on the radios to the right of its bar.";
 
-/** Stands above all: without it, nothing else can be understood. */
 const QUESTION =
   "A node can decide about each sample whether it is worth a message. Deciding means encoding the sample and comparing it with the last one sent. That takes energy for each sample, and saves a message only where the node stays silent.";
 
@@ -27,7 +26,7 @@ const NOTES = [
   "* Too slow for the shortest times between samples, which are left out.",
 ];
 
-/** The whole page, UTF-8. */
+/** Renders the complete page. */
 export async function breakEvenPage(study: BreakEven): Promise<string> {
   const chart = breakEvenChart(study);
   const facts = html`${line(study.scenario)} · encoding on ${processorText(study)} · ${paceText(study)}`;
@@ -90,7 +89,7 @@ function tableOf(id: string, title: string, head: readonly string[], rows: reado
 <tbody>${rows.map(([first, ...cells]) => html`<tr><th scope="row">${first!}</th>${cells.map(cellOf)}</tr>`)}</tbody></table></div></section>`;
 }
 
-/** Longer than any number: read from the left, over several lines. */
+/** Cells this long are prose, not numbers: left-aligned and wrapped. */
 const WORDS_FROM = 24;
 
 function cellOf(text: string): Html {
@@ -101,7 +100,7 @@ function named({ processor, power, isHypothetical }: Decision, board: string): s
   return `${processor === "cpu" ? board : processor} (${isHypothetical ? "hypothetical" : power})`;
 }
 
-/** The energies over all times between samples; with a mark where it cannot keep up with some. */
+/** Energy range over all sampling intervals, with an asterisk if the processor is too slow for some. */
 function energiesText({ energyJ }: Decision): string {
   const known = energyJ.filter((one) => one !== null);
   if (known.length === 0) return "too slow";

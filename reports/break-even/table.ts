@@ -1,4 +1,4 @@
-/** The answer for terminals: how much silence each encoder has to bring on each radio. */
+/** Terminal report of the break-even study: the suppression required for each encoder and radio. */
 import type { BreakEven } from "../../src/experiment/break-even/study.ts";
 import { alignedLines, printable, type TableOptions, terminalOf, widthOf, wrap } from "../text.ts";
 import { findingOf, ownDecisionJ, shareNeeded } from "./finding.ts";
@@ -6,7 +6,7 @@ import { batchNotes, energyText, paceText, processorText, rangeText, shareText }
 
 const GAP = "  ";
 
-/** The answer for the scenario's own processor, ending with a newline. */
+/** Renders the report for the scenario's processor, with a final newline. */
 export function renderBreakEven(study: BreakEven, options: TableOptions = {}): string {
   const { width: wanted, style } = terminalOf(options);
   const width = Math.max(wanted, 60);
@@ -36,7 +36,7 @@ export function renderBreakEven(study: BreakEven, options: TableOptions = {}): s
   ].join("\n");
 }
 
-/** Columns side by side as far as there is room, the rest below. */
+/** Columns that do not fit continue in another block below. */
 function blocks(rows: readonly (readonly string[])[], width: number): readonly string[] {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => widthOf(row[column]!))));
   const lines: string[] = [];

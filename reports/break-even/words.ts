@@ -2,18 +2,18 @@
 import type { BreakEven } from "../../src/experiment/break-even/study.ts";
 import { count, duration } from "../number.ts";
 
-/** What the scenario's nodes encode with. */
+/** Names the processor that the scenario's nodes encode on. */
 export function processorText({ processor, board }: BreakEven): string {
   return processor === "cpu" ? `the board’s processor (${board})` : processor;
 }
 
-/** How often samples are taken, and how many are decided at once. */
+/** Formats the sampling interval and batch size. */
 export function paceText({ everyS, batch }: BreakEven): string {
   const each = `a sample every ${duration(everyS[0]!)}`;
   return batch === 1 ? each : `${each}, ${batch} decided at once`;
 }
 
-/** What a study of batches leaves out, if it is one. */
+/** Returns the caveat on batching, if the study uses it. */
 export function batchNotes({ batch }: BreakEven): readonly string[] {
   return batch === 1
     ? []
@@ -29,13 +29,13 @@ const PREFIXES = [
   [1e-9, "nJ"],
 ] as const;
 
-/** Energy with two digits: 0.31 mJ, 62 mJ, 1,100 J. */
+/** Formats an energy with two significant digits: 0.31 mJ, 62 mJ, 1,100 J. */
 export function energyText(energyJ: number): string {
   const [size, unit] = PREFIXES.find(([one]) => energyJ >= one) ?? PREFIXES.at(-1)!;
   return `${digits(energyJ / size)} ${unit}`;
 }
 
-/** A range, its unit once where both have it: 21–60 mJ. */
+/** Formats an energy range, with a shared unit once: 21–60 mJ. */
 export function rangeText([least, most]: readonly [number, number]): string {
   const [from, to] = [energyText(least), energyText(most)];
   if (from === to) return to;
@@ -43,7 +43,7 @@ export function rangeText([least, most]: readonly [number, number]): string {
   return unit === other ? `${low}–${high} ${unit}` : `${from}–${to}`;
 }
 
-/** What share of messages silence has to save: “12 %”, “12–24 %”, “from 60 %” where dear messages only are worth it, “never”. */
+/** Formats the required suppression: “12 %”, “12–24 %”, “from 60 %” if only expensive messages break even, or “never”. */
 export function shareText([least, most]: readonly [number, number]): string {
   if (least > 1) return "never";
   if (most < 0.01) return "< 1 %";

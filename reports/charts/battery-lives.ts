@@ -8,12 +8,12 @@ import { rounded, rowsBy, timeUnitOf } from "./values.ts";
 
 const DAY_S = 86_400;
 const YEAR_S = DAYS_A_YEAR * DAY_S;
-/** The longest life that is drawn. */
+/** Longest lifetime plotted. */
 const LIFE_MAX_S = LIFE_TOLD_MAX * YEAR_S;
-/** Steps that a line has at most. */
+/** Maximum number of steps per line. */
 const STEPS_MAX = 100;
 
-/** The share of batteries that are not empty yet, over the years to come; `undefined` where all outlast what is drawn. */
+/** Charts the projected fraction of surviving batteries over time; `undefined` if all outlast the plotted range. */
 export function batteryLivesChart(result: RunResult, { nodes }: RunTables): Chart | undefined {
   const rows = rowsBy(nodes.protocol);
   const lives = Object.keys(result.protocols).map((protocol) => {
@@ -52,7 +52,7 @@ function byValue(a: number, b: number): number {
 function lineOf(protocol: string, lives: readonly number[], end: number, unitS: number): Line {
   if (lives.length === 0) return { protocol, t: [], value: [] };
   const every = Math.max(1, Math.ceil(lives.length / STEPS_MAX));
-  // The first step is always there: it is when somebody has to go.
+  // Always keep the first step: it is the network lifetime.
   const steps = lives.flatMap((life, i) =>
     life <= end && (i === 0 || (i + 1) % every === 0 || i + 1 === lives.length)
       ? [{ at: life / unitS, left: 1 - (i + 1) / lives.length }]

@@ -1,4 +1,4 @@
-/** What is left of the batteries, and who lives, over time. */
+/** Charts of battery charge, projected lifetime and surviving nodes over time. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { kindOf } from "../../src/verdict/need.ts";
@@ -11,14 +11,14 @@ import { rounded, rowsBy, type TimeUnit, timeUnitOf } from "./values.ts";
 type Timeline = RunTables["timeline"];
 type Column = "batteryLeftMin" | "aliveNodes";
 
-/** Digits of a share: batteries last years and runs last hours, so it differs late. */
+/** Batteries last years and runs only hours, so the charge differs in late digits. */
 const SHARE_DIGITS = 7;
 const POINTS_MAX = 100;
 
-/** Below this share left, a run shows how its batteries empty; above it, they are projected. */
+/** If more than this fraction of charge remains, lifetimes are projected instead. */
 const EMPTYING = 0.5;
 
-/** How batteries empty: seen where the run is long enough, else projected. */
+/** Charts battery depletion: as simulated if the run is long enough, otherwise projected. */
 export function batteryChart(result: RunResult, tables: RunTables): Chart | undefined {
   if (kindOf(studyOfRun(result)) === "bytes") return undefined;
   const protocols = Object.keys(result.protocols);
@@ -41,7 +41,7 @@ export function batteryChart(result: RunResult, tables: RunTables): Chart | unde
   });
 }
 
-/** Nodes that live, one line a protocol; only where one died. */
+/** Charts the number of live nodes per protocol, if any node died. */
 export function aliveChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
   const protocols = Object.keys(result.protocols);
   const time = timeUnitOf(result.durationS);
@@ -60,7 +60,7 @@ export function aliveChart(result: RunResult, { timeline }: RunTables): Chart | 
   });
 }
 
-/** A column at the ends of intervals, from its value at the begin; every so many intervals. */
+/** Samples a timeline column at interval ends, downsampled and starting from `atBegin`. */
 function linesOf(timeline: Timeline, column: Column, protocols: readonly string[], time: TimeUnit, atBegin: number) {
   const rows = rowsBy(timeline.protocol);
   return protocols.map((protocol): Line => {

@@ -2,15 +2,15 @@
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { orZero, rounded, rowsBy, type TimeUnit } from "./values.ts";
 
-/** Marks of all events. */
+/** Maximum number of events marked. */
 const EVENTS_MAX = 2_000;
-/** Times are looked at through a window, so they need a digit more than what fills a chart. */
+/** One extra digit, because the time axis can be zoomed. */
 const TIME_DIGITS = 5;
 
-/** node-2 before node-10. */
+/** Sorts node-2 before node-10. */
 const BY_NAME = new Intl.Collator("en", { numeric: true });
 
-/** A line of steps; the belief of a protocol, or the truth. */
+/** A protocol's estimate, or the ground truth if `protocol` is omitted. */
 export interface Steps {
   readonly protocol?: string;
   readonly node: string;
@@ -40,7 +40,7 @@ export interface BeliefData {
   readonly isCut: boolean;
 }
 
-/** Truth and beliefs as the tables have them: these are thinned out where runs are long. */
+/** Extracts ground truth and estimates from the tables, which are downsampled for long runs. */
 export function beliefData(tables: RunTables, durationS: number, time: TimeUnit): BeliefData {
   const { truth, beliefs } = tables;
   const believedOf = new Set(beliefs.node);
@@ -52,7 +52,7 @@ export function beliefData(tables: RunTables, durationS: number, time: TimeUnit)
   const measured = rowsBy(truth.node);
   const believed = rowsBy(beliefs.node.map((node, row) => keyOf(beliefs.protocol[row]!, node)));
   return {
-    // A member believes nothing of itself.
+    // A sink has no estimate of itself.
     nodes: [...measured.keys()].filter((node) => believedOf.has(node)).toSorted(BY_NAME.compare),
     truth: [...measured].map(([node, rows]) => ({ node, ...steps(truth, rows) })),
     beliefs: [...believed.values()].map((rows) => ({

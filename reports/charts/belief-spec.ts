@@ -1,4 +1,4 @@
-/** How truth and beliefs are drawn. */
+/** Inputs of the Vega-Lite specification that plots ground truth against estimates. */
 import type { BeliefData } from "./belief-data.ts";
 import {
   CHOSEN,
@@ -19,23 +19,22 @@ export interface BeliefView {
   readonly title: string;
   readonly protocols: Kinds;
   readonly data: BeliefData;
-  /** The node shown at first. */
+  /** The initially selected node. */
   readonly node: string;
   readonly time: TimeUnit;
-  /** Of the values; `null` where none is known. */
+  /** Unit of the values, if known. */
   readonly unit: string | null;
-  /** The run's end, and the window shown at first, in that unit. */
+  /** End of the run, and the initial time window, in `time` units. */
   readonly end: number;
   readonly from: number;
   readonly span: number;
-  /** Lengths of windows to choose from, in that unit and in words. */
+  /** Selectable window lengths, in `time` units, and their labels. */
   readonly spans: readonly number[];
   readonly lengths: readonly string[];
 }
 
-/** px. */
 const HEIGHT = 300;
-/** px of each protocol's row of crosses above the lines. */
+/** Height of each protocol's row of missed-event markers. */
 const ROW = 10;
 const OF_NODE = { filter: "datum.node === node" } as const;
 
@@ -112,7 +111,7 @@ export function beliefSpec(view: BeliefView) {
   });
 }
 
-/** Keeps spans that reach into the window, and cuts them to it: what lies outside of a picture has no place in it. */
+/** Keeps the spans that overlap the visible window, and clips them to it. */
 function inWindow({ end }: BeliefView) {
   const last = `min(${end}, from + span)`;
   return [
@@ -131,7 +130,7 @@ function tooltipOf({ time, unit }: BeliefView) {
 }
 
 function paramsOf({ protocols, data, node, end, from, span, spans, lengths }: BeliefView) {
-  // Steps of one digit: the number beside the slider can be read.
+  // One significant digit keeps the slider's value readable.
   const step = rounded(end / 512, 1) ?? 1;
   const begin = rounded(Math.floor(from / step) * step) ?? 0;
   return [

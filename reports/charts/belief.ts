@@ -1,4 +1,4 @@
-/** Truth against belief: what a node measured, and what the audience took it for. */
+/** Chart of a node's ground truth against the sink's estimate under each protocol. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { count, duration } from "../number.ts";
@@ -9,21 +9,21 @@ import type { Chart } from "./chart.ts";
 import { sentences } from "./prose.ts";
 import { timeUnitOf } from "./values.ts";
 
-/** Changes of the truth that a chart shows well side by side. */
+/** Number of ground-truth changes that fit legibly in one window. */
 const CHANGES_SHOWN = 70;
-/** The same where lines have been thinned out, so that what is missing is too narrow to be seen. */
+/** The same for downsampled lines, so that the omitted points are too narrow to see. */
 const THIN_CHANGES_SHOWN = 400;
-/** Lengths of windows that are offered beside the whole run, s. */
+/** Selectable window lengths, in addition to the whole run. */
 const WINDOWS_S = [
   ...[30, 7, 2, 1].map((days) => 86_400 * days),
   ...[12, 6, 3, 1].map((hours) => 3_600 * hours),
   ...[30, 10, 5, 2, 1].map((minutes) => 60 * minutes),
   ...[30, 10, 5, 2, 1],
 ];
-/** The shortest is this part of the run, about. */
+/** The shortest window is at least the run's duration divided by this. */
 const PARTS_MAX = 150;
 
-/** Truth and beliefs of one node over time, with its events; the node and the window of time can be chosen. */
+/** Charts one node's ground truth, estimates and events over time, with selectors for node and window. */
 export function beliefChart(result: RunResult, tables: RunTables): Chart | undefined {
   const protocols = Object.keys(result.protocols);
   const time = timeUnitOf(result.durationS);
@@ -62,17 +62,16 @@ export function beliefChart(result: RunResult, tables: RunTables): Chart | undef
   };
 }
 
-/** The node with most missed events over all protocols; the first one of several. */
+/** Summed over all protocols; the first node on ties. */
 function mostMissed({ nodes, missed }: BeliefData): string {
   const missedOf = new Map<string, number>();
   for (const one of missed) missedOf.set(one.node, (missedOf.get(one.node) ?? 0) + one.start.length);
   return nodes.reduce((best, node) => ((missedOf.get(node) ?? 0) > (missedOf.get(best) ?? 0) ? node : best));
 }
 
-/** Below this share of the samples, points have been left out that could be seen. */
+/** With fewer points per sample than this, the downsampling is visible. */
 const COMPLETE = 0.9;
 
-/** Whether a node has far fewer points of truth than it took samples. */
 function hasFewerThanSamples({ truth }: BeliefData, nodes: RunTables["nodes"], node: string): boolean {
   const points = truth.find((line) => line.node === node)?.t.length ?? 0;
   const samples = nodes.node.reduce(
@@ -82,16 +81,15 @@ function hasFewerThanSamples({ truth }: BeliefData, nodes: RunTables["nodes"], n
   return points < COMPLETE * samples;
 }
 
-/** What the window is made for. */
 interface Shown {
   readonly node: string;
   readonly durationS: number;
-  /** Of the axis. */
+  /** Seconds per axis unit. */
   readonly unitS: number;
   readonly isThin: boolean;
 }
 
-/** The window that is shown at first: short enough to be read, from shortly before the first event that was missed. */
+/** Chooses a legible window that starts shortly before the first missed event. */
 function windowOf({ truth, events, missed }: BeliefData, { node, durationS, unitS, isThin }: Shown) {
   const changes = truth.find((line) => line.node === node)?.t.length ?? 0;
   const shorter = WINDOWS_S.filter((one) => 1.5 * one <= durationS && PARTS_MAX * one >= durationS);

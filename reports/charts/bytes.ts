@@ -1,4 +1,4 @@
-/** What the bytes on air were for. */
+/** Stacked-bar charts: bytes on air by layer, energy by hardware state and lost frames by cause. */
 import type { ByLayer, RunResult } from "../../src/experiment/result.ts";
 import type { Chart } from "./chart.ts";
 import { sentences } from "./prose.ts";
@@ -16,7 +16,7 @@ const LAYERS: readonly (readonly [keyof ByLayer, string])[] = [
   ["repetitions", "repetitions"],
 ];
 
-/** Bytes on air by layer, one stacked bar a protocol; layers that nobody used are left out. */
+/** Charts bytes on air by layer, one bar per protocol; unused layers are omitted. */
 export function bytesChart(result: RunResult): Chart | undefined {
   const protocols = Object.entries(result.protocols);
   const layers = LAYERS.filter(([layer]) =>

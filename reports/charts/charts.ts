@@ -1,4 +1,4 @@
-/** Every chart that a run can give, in the order in which they are read. */
+/** The list of a run's charts, in reading order. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
@@ -17,7 +17,7 @@ import { phasesChart } from "./phases.ts";
 import { tradeOffChart } from "./trade-off.ts";
 import { trafficChart } from "./traffic.ts";
 
-/** Those that show details; they call protocols as the result and its tables do. */
+/** These label protocols with the names in the result and tables. */
 const DETAILS: readonly ((result: RunResult, tables: RunTables) => Chart | undefined)[] = [
   batteryChart,
   energyChart,
@@ -33,7 +33,7 @@ const DETAILS: readonly ((result: RunResult, tables: RunTables) => Chart | undef
   mapChart,
 ];
 
-/** The charts of a run, the picture of its answer first; those without data are left out. */
+/** Builds a run's charts, the trade-off chart first; charts without data are omitted. */
 export function chartsOf(result: RunResult, tables: RunTables): readonly Chart[] {
   if (Object.keys(result.protocols).length === 0) return [];
   const answer = runAnswerOf(result);
@@ -43,9 +43,11 @@ export function chartsOf(result: RunResult, tables: RunTables): readonly Chart[]
   return [tradeOffChart(answer), ...details].filter((chart) => chart !== undefined);
 }
 
-// A result and its tables as people read them: readable names, the compared protocols first, and the colour of each.
 
-/** @param named all protocols of the result, in the order in which they are to be read */
+/**
+ * Copies a result and its tables with the protocols' display names, order and colours.
+ * @param named all protocols, in display order
+ */
 function withReadableNames(result: RunResult, tables: RunTables, named: readonly NamedProtocol[]) {
   const names = new Map(named.map(({ protocol, name }) => [protocol, name]));
   const renamed = Object.entries(tables).map(([table, columns]: [string, object]) => {

@@ -5,7 +5,7 @@ import type { Chart } from "./chart.ts";
 import { type Line, linesOverTime } from "./lines.ts";
 import { rounded, rowsBy, timeUnitOf } from "./values.ts";
 
-/** The order parameter of the nodes' phases, one line a protocol that keeps a rhythm. */
+/** Charts the Kuramoto order parameter over time, one line per phase-locking protocol. */
 export function coherenceChart(result: RunResult, { coherence }: RunTables): Chart | undefined {
   const rows = rowsBy(coherence.protocol);
   const protocols = Object.keys(result.protocols);

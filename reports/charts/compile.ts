@@ -1,38 +1,33 @@
-/** From a chart to what Vega draws. */
+/** Compiles charts from Vega-Lite to Vega. */
 import type { Signal, Spec } from "vega";
 import { compile, type TopLevelSpec } from "vega-lite";
 import type { Chart, Theme } from "./chart.ts";
 import { HOVER } from "./parts.ts";
 import { coloursOf, configOf } from "./theme.ts";
 
-/** px, where neither a container nor a picture says so. */
+/** Used if neither container nor picture sets a width. */
 const WIDTH = 300;
 
-/** Width of a picture of its own, px: of charts that take part of a page, and of those that want all of it. */
+/** Returns the width of a standalone picture, for normal or full-width charts. */
 export function widthOf(isWide = false): number {
   return isWide ? 900 : 640;
 }
 
-/** Takes what the compiler says. */
+/** Receives the compiler's warnings and errors. */
 export interface Listener {
-  /** @param sentence a warning or an error of the compiler */
   readonly warn: (sentence: string) => void;
 }
 
 /**
- * The Vega specification of a chart for a page: as wide as the element it is put into, without a title (pages have
- * headings of their own), on a transparent background. In another theme it differs in its `config` only, which is
- * {@link vegaConfigOf} that theme; so a page can change the theme of a chart without a second copy of its data.
+ * Compiles a chart for a page: container width, transparent background and no title (the page has headings). Themes differ only in `config`
+ * (see {@link vegaConfigForTheme}), so a page can switch theme without a second copy of the data.
  */
 export function compileChart(chart: Chart, theme: Theme, listener?: Listener): Spec {
   const { title: _, ...spec } = chart.spec;
   return compiled({ ...spec, description: chart.title, background: "transparent" }, theme, listener);
 }
 
-/**
- * The Vega specification of a chart as a picture of its own: so many px wide, with its title, on the theme's background,
- * and without the layers that answer a pointer.
- */
+/** Compiles a chart as a standalone picture: fixed width in px, with title and background, and without hover layers. */
 export function compilePicture(chart: Chart, theme: Theme, width: number, listener?: Listener): Spec {
   const { autosize: _, ...spec } = chart.spec as TopLevelSpec & {
     readonly layer?: readonly { readonly name?: string }[];
@@ -42,7 +37,7 @@ export function compilePicture(chart: Chart, theme: Theme, width: number, listen
   return compiled(picture as TopLevelSpec, theme, listener);
 }
 
-/** The `config` of every chart that is compiled for a page in this theme. */
+/** Returns the `config` that all page charts have in this theme. */
 export function vegaConfigOf(theme: Theme): Spec["config"] {
   const nothing = { data: { values: [] }, mark: "point" } as const;
   return compiled({ ...nothing, background: "transparent" }, theme).config;
@@ -58,16 +53,16 @@ function compiled(unthemed: TopLevelSpec, theme: Theme, listener?: Listener): Sp
   };
 }
 
-/** The signal by which legends know how wide the chart may be: that of its container, or its own. */
+/** Signal that gives legends the available width: the container's or the chart's own. */
 function roomOf({ signals, width }: Spec): Signal {
   const fitted = signals?.find(({ name }) => name === "width");
   return fitted === undefined ? { name: "room", value: width ?? WIDTH } : { ...fitted, name: "room" };
 }
 
-/** Said of every chart that fits its container in width and grows with its bars in height, which is what is meant. */
+/** Expected warning for charts that fit their container's width but grow in height. */
 const FIT_IN_WIDTH_ONLY = 'Dropping "fit-y"';
 
-/** What Vega and Vega-Lite warn of goes to the listener, but for the warning that is `expected`. */
+/** Creates a Vega logger that forwards warnings and errors to the listener, except the `expected` one. */
 export function loggerOf(expected: string, listener?: Listener): Logger {
   const say = (...sentences: readonly unknown[]) => {
     const sentence = sentences.join(" ");

@@ -6,7 +6,7 @@ import { stackedBars } from "./stacked-bars.ts";
 import { RANGE } from "./theme.ts";
 import { orZero } from "./values.ts";
 
-/** States from the one that traffic decides to the one that it does not: idle listening stands apart at the end. */
+/** Traffic-dependent states come first; idle listening and peripherals last. */
 const STATES: readonly (readonly [keyof EnergyByState, string])[] = [
   ["sleep", "sleep"],
   ["cpu", "processor"],
@@ -16,7 +16,7 @@ const STATES: readonly (readonly [keyof EnergyByState, string])[] = [
   ["parts", "sensors and other parts"],
 ];
 
-/** Energy by state of the chip, one stacked bar a protocol. */
+/** Charts energy by hardware state, one bar per protocol. */
 export function energyChart(result: RunResult): Chart | undefined {
   const hasParts = Object.values(result.protocols).some(({ metrics }) => orZero(metrics.energyByStateJ.parts) > 0);
   const states = STATES.filter(([state]) => state !== "parts" || hasParts);

@@ -1,4 +1,4 @@
-/** Events in texts and which protocols made them heard: a row for each event, a mark for each protocol. */
+/** Chart of which text events each protocol detected: one row per event, one mark per protocol. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { count } from "../number.ts";
@@ -9,22 +9,20 @@ import { sentences } from "./prose.ts";
 import { INK } from "./theme.ts";
 import { rounded, type TimeUnit, timeUnitOf } from "./values.ts";
 
-/** Events drawn at most, and characters of each one's text. */
+/** Limits on the events drawn and on the characters per text. */
 const EVENTS_MAX = 30;
 const TEXT_MAX = 120;
-/** px from one event to the next. */
 const STEP = 20;
 
-/** An event, and who heard of it. */
 interface HeardEvent {
   readonly node: string;
   readonly start: number | null;
   readonly text: string;
-  /** Protocol → time from its begin to the first text that arrived, s; NaN: it stayed unheard. */
+  /** Detection delay by protocol, s; NaN if missed. */
   readonly delays: Map<string, number>;
 }
 
-/** Which events stayed unheard with which protocol; nothing where sensors give readings, or nobody said what texts are about. */
+/** Charts the events missed by each protocol; `undefined` for numeric sensors or unlabelled texts. */
 export function heardChart(result: RunResult, { heard }: RunTables): Chart | undefined {
   const time = timeUnitOf(result.durationS);
   const events = eventsIn(heard, time);
@@ -74,7 +72,7 @@ function heardSpec(protocols: Kinds, events: readonly HeardEvent[], time: TimeUn
       delay: rounded(delay),
     })),
   );
-  // Marks take the right part of the picture, texts what is left of them.
+  // Marks take the right part of the chart, labels the rest.
   const room = `min(width / 2, ${names.length * STEP})`;
   return specOf({
     title: "What was heard",
@@ -95,7 +93,7 @@ function heardSpec(protocols: Kinds, events: readonly HeardEvent[], time: TimeUn
           x: {
             field: "protocol",
             type: "nominal",
-            // Several protocols may have one colour: each column has its name above it.
+            // Columns are labelled, since several protocols may share a colour.
             axis: {
               orient: "top",
               labelAngle: 40,

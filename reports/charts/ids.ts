@@ -1,4 +1,4 @@
-/** What charts are called, for those who look for their files without drawing any. */
+/** Chart IDs, for locating chart files without loading the renderer. */
 export const CHART_IDS = [
   "silence",
   "trade-off",

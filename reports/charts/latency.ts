@@ -1,4 +1,4 @@
-/** How long messages took. */
+/** Chart of the latency CDF. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import type { Chart } from "./chart.ts";
@@ -20,20 +20,19 @@ import {
 import { sentences } from "./prose.ts";
 import { decades, rounded, rowsBy } from "./values.ts";
 
-/** s; the clock counts microseconds, and no delivery at once has a place on a logarithmic axis. */
+/** The clock's resolution; a logarithmic axis cannot show zero latency. */
 const SHORTEST = 1e-6;
 const POINTS_MAX = 128;
-/** px. */
 const HEIGHT = 260;
 
-/** A time in words, as an expression: 12 ms, 1.5 s, 3,000 s. */
+/** Vega expression that formats a time: 12 ms, 1.5 s, 3,000 s. */
 const TIME = (value: string, format: string) =>
   `${value} < 1 ? ${siWithUnit(value, format.replace("~", ""), "s")} : format(${value}, ',${format}r') + ' s'`;
 
-/** The share of a point, for its tooltip. */
+/** For tooltips. */
 const SHARE = { calculate: percentOf("datum.share", ".4~%"), as: "percent" };
 
-/** The share of deliveries that took no longer than a time, one curve a protocol. */
+/** Charts the latency CDF, one curve per protocol. */
 export function latencyChart(result: RunResult, { latencies }: RunTables): Chart | undefined {
   const protocols = Object.keys(result.protocols);
   const rows = rowsBy(latencies.protocol);
@@ -105,7 +104,7 @@ function latencySpec(title: string, protocols: Kinds, curves: readonly Curve[]) 
   });
 }
 
-/** The curve from its foot: the shortest latency, at a share of 0. */
+/** The curve starts at the minimum latency with a fraction of 0. */
 function curveOf(latencies: RunTables["latencies"], protocol: string, rows: readonly number[]): readonly Curve[] {
   const every = Math.max(1, Math.ceil(rows.length / POINTS_MAX));
   const kept = rows.filter(

@@ -1,21 +1,20 @@
-/** Places for nodes that have none: rings around the gateways, by hops, with each branch of the routing tree in a sector. */
+/** Radial layout for nodes without positions: one ring per hop count around the gateways, one sector per branch of the routing tree. */
 
-/** Who is where: distances in hops from the middle. */
+/** Coordinates in hops from the centre. */
 export interface Place {
   readonly x: number;
   readonly y: number;
 }
 
-/** A node to be placed. */
 export interface Unplaced {
   readonly name: string;
-  /** From its gateway; NaN where it has no route. */
+  /** Hops to its gateway; NaN without a route. */
   readonly hops: number;
 }
 
 /**
- * Places by name. A node stands on the ring of its hops, in the middle of the sector that its leaves take; nodes without a
- * route stand on a ring of their own outside. @param routes pairs of neighbours that the routing tree uses
+ * Returns positions by node name. A node is centred in the sector of its leaves; nodes without a route get an extra outer ring.
+ * @param routes edges of the routing tree
  */
 export function ringLayout(nodes: readonly Unplaced[], routes: readonly (readonly [string, string])[]) {
   const hops = new Map(nodes.map((node) => [node.name, node.hops]));
@@ -46,7 +45,7 @@ export function ringLayout(nodes: readonly Unplaced[], routes: readonly (readonl
   return places as ReadonlyMap<string, Place>;
 }
 
-/** Of every node, the range of leaves below it, counted in the order of the tree. */
+/** Each node's range of leaves, numbered depth-first. */
 function leavesIn(roots: readonly string[], children: ReadonlyMap<string, readonly string[]>) {
   const sectors = new Map<string, { first: number; last: number }>();
   let total = 0;

@@ -1,4 +1,4 @@
-/** Lines over the time of a run, one a protocol; each line's points are held column by column and unfolded when drawn. */
+/** Generic time-series chart with one line per protocol. Points are stored as columns and flattened by Vega. */
 import type { Chart } from "./chart.ts";
 import {
   CHOSEN,
@@ -26,34 +26,32 @@ export interface Line {
   readonly value: readonly (number | null)[];
 }
 
-/** What the lines show. */
 export interface LinesDescription extends Pick<Chart, "id" | "title" | "description" | "isWide"> {
   readonly valueTitle: string;
-  /** Symbol of the value's unit; empty for counts. */
+  /** Unit symbol; empty for counts. */
   readonly unit: string;
   readonly time: Pick<TimeUnit, "seconds"> & { readonly unit: string };
-  /** What the horizontal axis tells, if not the time of the run. */
+  /** Title of the x axis, if not simulation time. */
   readonly timeTitle?: string;
   readonly protocols: Kinds;
   readonly interpolate: "linear" | "step-after";
-  /** Of the vertical axis; begins at 0 where it is left out. */
+  /** Range of the y axis. By default it starts at 0. */
   readonly domain?: readonly [number, number];
-  /** Spreads the begin of the run, over a logarithm of its time, which is above 0. */
+  /** Logarithmic time axis, to spread out the start of the run. Times must be positive. */
   readonly isTimeLogarithmic?: true;
-  /** The form of the numbers of the vertical axis, and of those of tooltips; a percentage gets its space. */
+  /** Number format of the y axis and tooltips, for percentages. */
   readonly format?: string;
 }
 
-/** px. */
 const HEIGHT = 240;
 
-/** Few enough numbers for the width. */
+/** The tick count adapts to the width. */
 const TIME_AXIS = { grid: false, format: "~r", tickCount: { expr: "max(2, floor(width / 80))" } };
 
-/** Of charts in which much happens early. */
+/** Logarithmic time scale. */
 export const LOG_TIME = { type: "log", nice: false } as const;
 
-/** The specification of lines over time. */
+/** Builds a time-series chart. */
 export function linesOverTime(lines: readonly Line[], about: LinesDescription): Chart {
   const { id, title, description, isWide, protocols } = about;
   const signals = { protocols: Object.keys(protocols) };

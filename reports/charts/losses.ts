@@ -8,11 +8,11 @@ import { stackedBars } from "./stacked-bars.ts";
 import { RANGE } from "./theme.ts";
 import { orZero } from "./values.ts";
 
-/** Causes that have a colour of their own; the rarest others are one part together. */
+/** Maximum number of bar segments; the rarest causes are combined. */
 const CAUSES_MAX = 8;
 const OTHERS = "others";
 
-/** Frames lost by cause, one stacked bar a protocol. */
+/** Charts lost frames by cause, one bar per protocol. */
 export function lossesChart(result: RunResult, { losses }: RunTables): Chart | undefined {
   const totals = new Map<string, number>();
   const frames = new Map<string, number>();

@@ -3,30 +3,30 @@ import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { ringLayout } from "./layout.ts";
 import { rounded, rowsBy } from "./values.ts";
 
-/** Nodes that a map can show apart. */
+/** More nodes cannot be distinguished on a map. */
 const NODES_MAX = 2_000;
-/** Links that are more than a grey cloud; those of the routing tree are always drawn. */
+/** With more links, only the routing tree is drawn. */
 const LINKS_MAX = 1_500;
 
-/** What a node is coloured by. */
+/** The quantity that nodes are coloured by. */
 export interface Shade {
   readonly column: "batteryLeft" | "lifeDays" | "energyJ";
   readonly title: string;
-  /** The unit of battery life, days; left out: years. */
+  /** Set if lifetime is shown in days instead of years. */
   readonly unitDays?: 1;
 }
 
 export interface MapData {
-  /** By place in the list; positions in m or, without any, in hops. */
+  /** Coordinates are in m, or in hops for the ring layout. */
   readonly nodes: readonly MapNode[];
-  /** Of drawn links, the places of their ends. */
+  /** Links of the routing tree, as pairs of node indices. */
   readonly routes: readonly (readonly [number, number])[];
   readonly others: readonly (readonly [number, number])[];
   readonly shade: Shade | undefined;
   readonly hasPositions: boolean;
   readonly nodesInAll: number;
   readonly areLinksLeftOut: boolean;
-  /** Rows of the table by protocol and place; `undefined` where a protocol has no such node. */
+  /** Table rows by protocol and node index; `undefined` if a protocol lacks the node. */
   readonly rows: ReadonlyMap<string, readonly (number | undefined)[]>;
 }
 
@@ -70,7 +70,7 @@ export function mapData({ nodes, links }: RunTables): MapData | undefined {
   };
 }
 
-/** Gateways, and of the other rows equally many from everywhere in their order. */
+/** Keeps all gateways and an evenly spaced sample of the other rows. */
 function sampled(rows: readonly number[], isKept: (row: number) => boolean): readonly number[] {
   if (rows.length <= NODES_MAX) return rows;
   const others = rows.filter((row) => !isKept(row));
@@ -90,7 +90,7 @@ function placesOf(nodes: RunTables["nodes"], links: RunTables["links"], rows: re
   );
 }
 
-/** Each pair of neighbours once, whichever way they hear each other. */
+/** Each pair of neighbours once, regardless of direction. */
 function linksOf(links: RunTables["links"], indices: ReadonlyMap<string, number>) {
   const pairs = new Map<number, { readonly ends: readonly [number, number]; isRoute: boolean }>();
   links.from.forEach((from, row) => {
@@ -108,13 +108,13 @@ function linksOf(links: RunTables["links"], indices: ReadonlyMap<string, number>
   return { routes: endsOf(true), others: endsOf(false) };
 }
 
-/** From how much of a battery's capacity on differences in charge can be told apart by colour. */
+/** Smallest difference in charge, as a fraction of capacity, that is worth colouring. */
 const VISIBLE_SHARE = 0.02;
 
-/** Longer lives are told in years. */
+/** Longer lifetimes are shown in years. */
 const DAYS_MAX = 100;
 
-/** Charge where it differs visibly, else how long the batteries last, else the energy drawn. */
+/** Remaining charge if it differs visibly, otherwise lifetime, otherwise energy used. */
 function shadeOf(nodes: RunTables["nodes"]): Shade | undefined {
   const left = [...nodes.batteryLeft].filter(Number.isFinite);
   const most = left.reduce((a, b) => Math.max(a, b), 0);

@@ -1,4 +1,4 @@
-/** How the map is drawn. */
+/** Vega-Lite specification of the network map. */
 import type { MapData, MapNode } from "./map-data.ts";
 import { legendOf, listParam, specOf } from "./parts.ts";
 import { INK, RANGE, SOFT_INK } from "./theme.ts";
@@ -7,13 +7,12 @@ import { decades } from "./values.ts";
 /** px. */
 const HEIGHT_MIN = 180;
 const HEIGHT_MAX = 440;
-/** Width that the height is reckoned for, px. */
+/** Width from which the height is computed. */
 const WIDTH = 640;
-/** Room around the outermost nodes, px. */
 const MARGIN = 16;
-/** Nodes that have room for a number. */
+/** Maximum number of nodes for which hop counts are shown. */
 const NUMBERED_MAX = 150;
-/** From how many-fold on colours are spread over a logarithm. */
+/** Colours use a log scale if max ÷ min exceeds this. */
 const WIDE_RANGE = 20;
 
 export function mapSpec(title: string, data: MapData, shadings: readonly Shading[]) {
@@ -58,19 +57,19 @@ export function mapSpec(title: string, data: MapData, shadings: readonly Shading
   });
 }
 
-/** Colours by a quantity; where a node has none, as gateways, the theme says which. */
+/** Nodes without a value, such as gateways, get the theme's default colour. */
 function shadeOf({ shade }: MapData, shadings: readonly Shading[]) {
   const values = shadings.flatMap((one) => one.shade.filter((value) => value !== null));
   const least = Math.min(...values);
   const most = Math.max(...values);
   const isLog = least > 0 && most > WIDE_RANGE * least;
-  // The same for every protocol, so that colours can be compared.
+  // Shared by all protocols, so that colours are comparable.
   const domain =
     least < most ? [least, most] : [least - Math.abs(least) / 2 - 1e-9, least + Math.abs(least) / 2 + 1e-9];
   const range = shade!.column === "energyJ" ? { range: RANGE.ramp, reverse: true } : { range: RANGE.ramp };
   const format = shade!.column === "batteryLeft" ? { format: "~%" } : { format: ",.3~r" };
   const ticks = isLog ? { values: [...decades([least, most])] } : {};
-  // One colour for all tells nothing.
+  // No legend if all values are equal.
   const legend =
     least === most
       ? null
@@ -120,7 +119,6 @@ function linkLayer(
   };
 }
 
-/** Hops, on top of the nodes. */
 function numberLayer(nodes: readonly MapNode[], x: object, y: object) {
   return {
     data: { values: nodes.filter(({ hops, isGateway }) => hops !== null && !isGateway) },
@@ -148,7 +146,7 @@ function boxOf(nodes: readonly MapNode[]): Box {
   return { centreX: x.centre, centreY: y.centre, width: Math.max(x.length, least), height: Math.max(y.length, least) };
 }
 
-/** Axes of which a metre is as long as the other's, whatever the chart's width. */
+/** Axes with equal scale at any chart width. */
 function squareAxes({ hasPositions }: MapData, { centreX, centreY, width, height }: Box) {
   const perPx = `max(${width} / max(1, width - ${2 * MARGIN}), ${height} / max(1, height - ${2 * MARGIN}))`;
   const scale = (centre: number, length: string) => ({
@@ -171,7 +169,7 @@ function squareAxes({ hasPositions }: MapData, { centreX, centreY, width, height
   };
 }
 
-/** What one protocol made of the nodes, by their places in the list. */
+/** One protocol's per-node results, as columns; `index` refers to the map's nodes. */
 export interface Shading {
   readonly protocol: string;
   readonly index: readonly number[];

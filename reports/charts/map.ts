@@ -1,4 +1,4 @@
-/** The network: where its nodes are, who hears whom, how far each is from its gateway, and how its battery does. */
+/** Network map: node positions, links, hop counts and battery state. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { DAYS_A_YEAR, LIFE_TOLD_MAX } from "../../src/verdict/need.ts";
@@ -9,7 +9,7 @@ import { mapSpec, type Shading } from "./map-spec.ts";
 import { sentences } from "./prose.ts";
 import { orZero, rounded } from "./values.ts";
 
-/** A map of the network for one protocol at a time. */
+/** Builds the network map, which shows one protocol at a time. */
 export function mapChart(result: RunResult, tables: RunTables): Chart | undefined {
   const data = mapData(tables);
   if (data === undefined || data.nodes.length < 2) return undefined;
@@ -68,7 +68,7 @@ function hasRoutes({ nodes }: MapData): boolean {
   return nodes.some(({ hops }) => hops !== null);
 }
 
-/** They have no battery, and so no charge. */
+/** Mains-powered nodes have no charge value. */
 function hasNodesOnMains({ isGateway, batteryLeft }: RunTables["nodes"]): boolean {
   return batteryLeft.some((left, row) => Number.isNaN(left) && isGateway[row] !== 1);
 }

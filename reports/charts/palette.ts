@@ -1,23 +1,23 @@
 /**
- * Colours that stay apart for colour-blind eyes: the hues of Okabe and Ito, "Color Universal Design" (2008), each made
- * lighter or darker until it stands out from the page at 3:1 (WCAG 2.2, 1.4.11).
+ * Colour-blind-safe palettes: the hues of Okabe and Ito, "Color Universal Design" (2008), adjusted to a 3:1 contrast with the page (WCAG
+ * 2.2, 1.4.11).
  */
 import type { Theme } from "./chart.ts";
 
 /** The colours of a theme. */
 export interface Palette {
   readonly background: string;
-  /** Text, and lines that stand for the truth. */
+  /** Text and ground-truth lines. */
   readonly ink: string;
   readonly softInk: string;
   readonly grid: string;
-  /** One colour a kind of protocol, then a darker one of each for a second protocol of the kind; a third one differs in its dashes. */
+  /** One colour per protocol kind, then darker variants for a second protocol of each kind; a third differs by dash pattern. */
   readonly protocols: readonly string[];
   /** Sleep, processor, transmit, receive, idle listening, sensors and other parts. */
   readonly states: readonly string[];
-  /** Parts of a total, from the one that matters to the one that does not. */
+  /** Parts of a total, most important first. */
   readonly parts: readonly string[];
-  /** From little to much; dark text is read on any of them. */
+  /** Low to high; dark text is legible on all of them. */
   readonly ramp: readonly string[];
 }
 
@@ -78,7 +78,7 @@ export const PALETTES: { readonly [T in Theme]: Palette } = {
   },
 };
 
-/** Dashes of lines, px drawn and left out; protocols of one colour differ in them, and crossing lines of like ones too. */
+/** Dash patterns in px, which distinguish protocols of the same or a similar colour. */
 export const DASHES: readonly (readonly number[])[] = [
   [1, 0],
   [6, 3],
@@ -87,5 +87,5 @@ export const DASHES: readonly (readonly number[])[] = [
   [10, 4],
 ];
 
-/** Shapes of points, in Vega's names. */
+/** Vega point shapes. */
 export const SHAPES = ["circle", "square", "triangle-up", "diamond", "cross", "triangle-down"] as const;

@@ -1,4 +1,4 @@
-/** Pieces that the specifications of several charts are made of. */
+/** Building blocks shared by the charts' Vega-Lite specifications. */
 import type { TopLevelSpec } from "vega-lite";
 import { kindColour } from "../protocols/names.ts";
 import { DASHES, PALETTES } from "./palette.ts";
@@ -6,24 +6,24 @@ import { RANGE } from "./theme.ts";
 
 export const SCHEMA = "https://vega.github.io/schema/vega-lite/v6.json";
 
-/** Keeps the protocols that the signal `protocols` holds. */
+/** Keeps the protocols listed in the `protocols` signal. */
 export const CHOSEN = { filter: "indexof(protocols, datum.protocol) >= 0" } as const;
 
-/** The signal `protocols`: all of them at first. */
+/** Declares the `protocols` signal, initially with all protocols. */
 export function protocolsParam(protocols: readonly string[]) {
   return { name: "protocols", value: [...protocols] };
 }
 
-/** Room that a character of a legend takes at most, px. */
+/** Maximum width of a legend character. */
 const CHARACTER = 6.8;
-/** The same of a legend's symbol and of what stands between two entries, px. */
+/** Width of a legend symbol plus the spacing between entries. */
 const SYMBOL = 34;
-/** Room that a vertical axis takes at most, px. */
+/** Maximum width of a y axis. */
 const AXIS = 60;
 
 /**
- * A legend that breaks its entries into as many columns as the chart has room for. The signal `room` is the width with
- * axes: that without them, `width`, is known only when legends have been laid out.
+ * Creates a legend with as many columns as fit. It uses the `room` signal (width including axes), because `width` is known only after
+ * legends are laid out.
  */
 export function legendOf(entries: readonly string[], more: object = {}) {
   const longest = Math.max(1, ...entries.map((entry) => [...entry].length));
@@ -31,17 +31,17 @@ export function legendOf(entries: readonly string[], more: object = {}) {
   return { title: null, columns: { expr: `max(1, floor((room - ${AXIS}) / ${Math.ceil(room)}))` }, ...more };
 }
 
-/** The legend of the protocols that are drawn: who is switched off leaves it. */
+/** Creates a legend of the currently visible protocols. */
 export function protocolLegend(protocols: Kinds, more: object = {}) {
   return legendOf(Object.keys(protocols), { values: { expr: "protocols" }, ...more });
 }
 
-/** Protocols by name, each with its kind, and its colour where the page has given it one. */
+/** Each protocol's kind and, if the page assigned one, its colour index. */
 export interface Kinds {
   readonly [name: string]: { readonly kind: string; readonly colour?: number };
 }
 
-/** The colour of each protocol, the same in every chart. */
+/** Returns the colour encoding of protocols, consistent across charts. */
 export function colourOf(protocols: Kinds, legend: object | null = protocolLegend(protocols)) {
   const range = Object.values(protocols).map(({ kind, colour }) => ({
     expr: `protocolColours[${colour ?? kindColour(kind)}]`,
@@ -49,7 +49,7 @@ export function colourOf(protocols: Kinds, legend: object | null = protocolLegen
   return { field: "protocol", type: "nominal", scale: { domain: Object.keys(protocols), range }, legend } as const;
 }
 
-/** Beside the colour, for lines: protocols of one hue have different dashes. */
+/** Returns the dash encoding that distinguishes protocols of the same hue. */
 export function dashOf(protocols: Kinds) {
   const colours = Object.values(protocols).map(({ kind }) => kindColour(kind));
   const range = colours.map((colour, i) => {
@@ -59,7 +59,7 @@ export function dashOf(protocols: Kinds) {
   return { field: "protocol", type: "nominal", scale: { domain: Object.keys(protocols), range } } as const;
 }
 
-/** A number with an SI prefix and its unit, as an expression: 20 kJ; parts of bytes and of counts have no prefix. */
+/** Vega expression for a number with SI prefix and unit: 20 kJ. Fractions of bytes and counts get no prefix. */
 function si(value: string, digits: string, unit: string): string {
   if (unit === "") return `(abs(${value}) < 1 ? format(${value}, '${digits}~r') : format(${value}, '${digits}~s'))`;
   const prefixed = siWithUnit(value, digits, unit);
@@ -68,22 +68,22 @@ function si(value: string, digits: string, unit: string): string {
     : prefixed;
 }
 
-/** The same for any size: the space between number and unit stands before the prefix. */
+/** Returns a Vega expression that formats a number with SI prefix and unit, at any magnitude. */
 export function siWithUnit(value: string, digits: string, unit: string): string {
   return `replace(format(${value}, '${digits}~s'), regexp('[^0-9]?$'), ' $&${unit}')`;
 }
 
-/** An axis of shares, whose numbers are percentages as everywhere: 60 %. */
+/** Creates an axis that shows fractions as percentages: 60 %. */
 export function percentAxis(format = "~%", more: object = {}) {
   return { labelExpr: percentOf("datum.value", format), tickCount: 5, ...more };
 }
 
-/** A share as a percentage, as an expression. */
+/** Returns a Vega expression that formats a fraction as a percentage. */
 export function percentOf(value: string, format: string): string {
   return `replace(format(${value}, '${format}'), '%', ' %')`;
 }
 
-/** An axis whose numbers carry SI prefixes and the unit: 20 kJ. */
+/** Creates an axis labelled with SI prefixes and a unit: 20 kJ. */
 export function siAxis(unit: string, more: object = {}) {
   return {
     labelExpr: si("datum.value", "", unit),
@@ -92,28 +92,28 @@ export function siAxis(unit: string, more: object = {}) {
   };
 }
 
-/** The value of a field, for a tooltip: 159.6 J. */
+/** Creates a transform that formats a field for a tooltip: 159.6 J. */
 export function shownAs(field: string, unit: string, as: string) {
   return { calculate: si(`datum.${field}`, ".4", unit), as };
 }
 
-/** Lines of a tooltip: the title of each field. */
+/** Creates tooltip entries from titles by field. */
 export function tips(titles: { readonly [field: string]: string }, type: "nominal" | "quantitative" = "nominal") {
   return Object.entries(titles).map(([field, title]) => ({ field, type, title }));
 }
 
-/** A signal that a reader sets by a list, at first to its first option. */
+/** Declares a signal bound to a drop-down list, initially its first option. */
 export function listParam(name: string, label: string, options: readonly string[]) {
   return { name, value: options[0]!, bind: { input: "select", options: [...options], name: label } };
 }
 
-/** The layer that answers the pointer; pictures are drawn without it. */
+/** Name of the hover layer, which static pictures omit. */
 export const HOVER = "hover";
 
-/** Cannot be seen, but be met. */
+/** Invisible hover target. */
 export const HOVER_MARK = { type: "point", filled: true, fillOpacity: 0, strokeOpacity: 0, size: 250 } as const;
 
-/** A specification, in the type that the compiler takes. */
+/** Adds the schema and container sizing to a specification. */
 export function specOf(spec: object): TopLevelSpec {
   return {
     $schema: SCHEMA,
@@ -123,7 +123,7 @@ export function specOf(spec: object): TopLevelSpec {
   } as TopLevelSpec;
 }
 
-/** The scale has all places of the palette, so that a kind keeps its colour beside any others. */
+/** Colour encoding over the whole palette, so that a kind's colour does not depend on the other protocols. */
 export const KIND_COLOUR = {
   field: "colour",
   type: "nominal",

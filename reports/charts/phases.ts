@@ -1,4 +1,4 @@
-/** The coherence map: how far each node's beat is from the middle of all, over time. */
+/** Phase-locking charts: a heat map of each node's offset from the mean phase, and the order parameter over time. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import { count } from "../number.ts";
@@ -9,25 +9,23 @@ import { sentences } from "./prose.ts";
 import { RANGE } from "./theme.ts";
 import { orZero, rounded, rowsBy, timeUnitOf } from "./values.ts";
 
-/** Columns of the map: as many as have room. */
 const COLUMNS_MAX = 100;
-/** px of a row, and of the whole map at least. */
 const ROW = 9;
 const HEIGHT_MIN = 120;
-/** Below this all is well, and what lies below looks alike, ms. */
+/** Smaller errors count as locked and share one colour. */
 const WELL_MS = 0.1;
 
-/** One protocol's map, column by column; a node is a row. */
+/** One protocol's heat map, as columns. */
 interface Cells {
   readonly protocol: string;
   readonly node: readonly string[];
   readonly from: readonly number[];
   readonly to: readonly number[];
-  /** Distance from the middle, ms. */
+  /** Absolute offset from the mean phase, ms. */
   readonly off: readonly (number | null)[];
 }
 
-/** Phase errors by node and time, for one protocol at a time. */
+/** Charts phase error by node and time, for one protocol at a time. */
 export function phasesChart(result: RunResult, { phases }: RunTables): Chart | undefined {
   const rows = rowsBy(phases.protocol);
   const protocols = Object.keys(result.protocols).filter((protocol) => rows.has(protocol));
@@ -92,7 +90,7 @@ export function phasesChart(result: RunResult, { phases }: RunTables): Chart | u
   };
 }
 
-/** The instants that can be told apart; each cell reaches back to the one before. */
+/** Each cell extends back to the previous retained instant. */
 function cellsOf(phases: RunTables["phases"], protocol: string, rows: readonly number[], unitS: number): Cells {
   const instants = [...new Set(rows.map((row) => phases.atS[row]!))];
   const kept = spreadOut(instants);
@@ -108,7 +106,7 @@ function cellsOf(phases: RunTables["phases"], protocol: string, rows: readonly n
   };
 }
 
-/** Instants of which each is the last one of its column, columns being equally wide on a logarithm. */
+/** Keeps the last instant of each column; columns have equal width in log time. */
 function spreadOut(instants: readonly number[]): readonly number[] {
   const [first, last] = [instants[0]!, instants.at(-1)!];
   const columnOf = (atS: number) =>

@@ -10,18 +10,18 @@ const PREFIXES = [
   ["µ", 1e-6],
 ] as const;
 
-/** A quantity of an SI unit (or bytes): 159.6 J, 36.2 MB, 0 J; a count where there is none: 1,095. */
+/** Formats a quantity with an SI prefix (159.6 J, 36.2 MB), or as a count if it has no unit (1,095). */
 export function quantity(value: number, unit: string): string {
   if (unit === "") return count(value);
   const size = Math.abs(value);
-  // There are no thousandths of bytes.
+  // No millibytes.
   const isBelowUnit = size < 1 && unit.startsWith("B");
   if (size === 0 || !Number.isFinite(size) || isBelowUnit) return `${number(value)} ${unit}`;
   const [prefix, factor] = PREFIXES.find(([, least]) => size >= least) ?? PREFIXES.at(-1)!;
   return `${Number((value / factor).toPrecision(3))} ${prefix}${unit}`;
 }
 
-/** Sentences in a row; empty ones are left out. */
+/** Joins sentences with spaces, skipping empty ones. */
 export function sentences(...parts: readonly string[]): string {
   return parts.filter((part) => part !== "").join(" ");
 }

@@ -1,47 +1,45 @@
-/** One row a protocol: what it costs as a bar, and beside it what it misses. */
+/** Bar chart with one row per protocol: its cost as a bar, with its missed events alongside. */
 import type { TopLevelSpec } from "vega-lite";
 import { KIND_COLOUR, specOf } from "./parts.ts";
 import { INK } from "./theme.ts";
 
-/** A row; costs are in the unit of the axis. */
+/** One row; costs are in the axis unit. */
 export interface ProtocolRow {
-  /** Its name for people. */
+  /** Display name. */
   readonly protocol: string;
-  /** Position in the themes' colours, as a name of the scale's domain. */
+  /** Palette index, as a string of the scale's domain. */
   readonly colour: string;
   readonly cost: number;
-  /** Where its thin line ends that holds the middle half of several worlds. */
+  /** Whisker: the interquartile range over seeds. */
   readonly low: number;
   readonly high: number;
   /** "6.8 years". */
   readonly shownCost: string;
-  /** "none missed"; "" where nothing tells. */
+  /** "none missed"; "" if unknown. */
   readonly shownMissed: string;
-  /** Whether it does the work. */
+  /** Whether it meets the reliability target. */
   readonly isFit: boolean;
 }
 
 export interface RowsDrawing {
   readonly title: object | string;
-  /** In the order in which they are read, with whatever else the parameters choose by. */
+  /** In display order, with any extra fields that the parameters filter on. */
   readonly rows: readonly ProtocolRow[];
   readonly costTitle: string;
   readonly params: readonly object[];
-  /** Keeps the rows that the parameters choose. */
+  /** Filters the rows by the parameters. */
   readonly transform: readonly object[];
   readonly tooltip: readonly object[];
 }
 
-/** px of a bar with its gap, and with its name above it. */
+/** Row pitch, including the gap and a name above the bar. */
 const ROW = 38;
 const BAR = 15;
-/** px of a character at most. */
 const CHARACTER = 7.8;
-/** px of one in words on average. */
 const CHARACTER_USUAL = 6.9;
-/** Where a picture is narrower than this, names stand above the bars. */
+/** In narrower charts, names go above the bars. */
 const NARROW = 560;
-/** Room for the words behind the longest bar, as a part of the axis. */
+/** Axis length relative to the longest bar, leaving room for its label. */
 const HEADROOM = 1.3;
 
 export function rowsSpec({ title, rows, costTitle, params, transform, tooltip }: RowsDrawing): TopLevelSpec {
@@ -92,7 +90,7 @@ export function rowsSpec({ title, rows, costTitle, params, transform, tooltip }:
           x: 0,
           dy: beside,
           color: INK,
-          // On a phone, words on missed alarms stand beside it.
+          // On phones, the name shares its line with the missed-events text.
           limit: {
             expr: `${isNarrow} ? max(60, width - 12 - ${CHARACTER_USUAL} * length(datum.shownMissed)) : 0`,
           },

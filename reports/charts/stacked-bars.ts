@@ -1,4 +1,4 @@
-/** One bar a protocol, made of parts; its name and its total stand above it, so that long names have the chart's width. */
+/** Generic stacked-bar chart with one bar per protocol. Name and total go above the bar, so long names get the full width. */
 import { sumOf } from "../../src/experiment/statistics/averages.ts";
 import { printable } from "../text.ts";
 import type { Chart } from "./chart.ts";
@@ -7,28 +7,26 @@ import { quantity } from "./prose.ts";
 import { INK } from "./theme.ts";
 import { rounded } from "./values.ts";
 
-/** One bar: a protocol, and the value of each part in the parts' order. */
+/** One protocol's bar, with values in the order of `parts`. */
 export interface Bar {
   readonly protocol: string;
   readonly values: readonly number[];
 }
 
-/** What the bars show. */
 export interface BarsDescription extends Pick<Chart, "id" | "title" | "description"> {
-  /** What the parts are: "state of the chip". */
+  /** Title of the segments' category, such as "layer". */
   readonly partTitle: string;
   readonly parts: readonly string[];
-  /** Of a theme: where the parts' colours come from. */
+  /** Name of the theme's colour range for the segments. */
   readonly range: string;
   readonly valueTitle: string;
-  /** Its symbol; empty for counts. */
+  /** Unit symbol; empty for counts. */
   readonly unit: string;
 }
 
-/** px from one bar to the next. */
 const STEP = 44;
 
-/** The specification of stacked bars. */
+/** Builds a stacked-bar chart. */
 export function stackedBars(bars: readonly Bar[], about: BarsDescription): Chart {
   const { id, title, description } = about;
   return {

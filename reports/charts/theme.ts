@@ -1,19 +1,19 @@
-/** What all charts look like: one configuration a theme. Specifications name colours by what they stand for. */
+/** Vega-Lite configuration of each theme. Specifications refer to colours by role. */
 import type { Config } from "vega-lite";
 import type { Theme } from "./chart.ts";
 import { PALETTES } from "./palette.ts";
 
-/** Pictures are drawn in DejaVu Sans, which comes along; a page takes the system's font where that one is missing. */
+/** Pictures use the bundled DejaVu Sans; pages fall back to the system font. */
 const FONT = "DejaVu Sans, system-ui, sans-serif";
 
-/** Names of the ranges of colours that a theme has, for `scale.range`. */
+/** Names of a theme's colour ranges, for `scale.range`. */
 export const RANGE = { protocols: "category", states: "states", parts: "parts", ramp: "ramp" } as const;
 
-/** Signals that hold a theme's other colours, for `mark.color`: of text and of the truth, and of what stands behind. */
+/** Signals for `mark.color`: foreground (text, ground truth) and muted. */
 export const INK = { expr: "ink" } as const;
 export const SOFT_INK = { expr: "softInk" } as const;
 
-/** What {@link INK} and {@link SOFT_INK} are in a theme; Vega-Lite has no place for them, so they join its configuration last. */
+/** Returns a theme's colour signals, such as {@link INK}. Vega-Lite has no place for them, so they are added after compilation. */
 export function coloursOf(theme: Theme) {
   const { ink, softInk, protocols } = PALETTES[theme];
   return [
@@ -23,7 +23,7 @@ export function coloursOf(theme: Theme) {
   ];
 }
 
-/** The configuration of a theme. */
+/** Returns a theme's Vega-Lite configuration. */
 export function configOf(theme: Theme): Config {
   const { background, ink, softInk, grid, protocols, states, parts, ramp } = PALETTES[theme];
   const text = {
@@ -35,7 +35,7 @@ export function configOf(theme: Theme): Config {
   };
   const limits = { labelLimit: 320, titleLimit: 480, aria: false };
   const config = {
-    // Screen readers hear a chart's name and what is written below it: single marks tell them nothing, or the contrary.
+    // Screen readers get the chart's title and caption; individual marks would be useless or misleading.
     mark: { aria: false },
     background,
     font: FONT,
@@ -44,10 +44,10 @@ export function configOf(theme: Theme): Config {
     axis: { ...text, ...limits, gridColor: grid, domainColor: softInk, tickColor: softInk, labelOverlap: "parity" },
     legend: { ...text, ...limits, orient: "top", direction: "horizontal", symbolStrokeWidth: 2 },
     title: { color: ink, subtitleColor: softInk, anchor: "start", frame: "group", fontSize: 14, offset: 10 },
-    // Of what has no value, such as the battery of a gateway.
+    // For missing values, such as a gateway's battery.
     scale: { invalid: { fill: { value: "#8b9098" } } },
     range: { category: protocols, states, parts, ramp },
   };
-  // Vega takes ranges of any name, Vega-Lite's types do not.
+  // Vega accepts custom range names, but Vega-Lite's types do not.
   return config as unknown as Config;
 }

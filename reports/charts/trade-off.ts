@@ -1,4 +1,4 @@
-/** What each protocol costs and what it misses: the picture of the answer. */
+/** A run's main chart: each protocol's cost against its missed events. */
 import { LIFE_TOLD_MAX } from "../../src/verdict/need.ts";
 import { answeredWords, capital, longerWords, missedShortly, shelfLifeWords } from "../protocols/words.ts";
 import type { RunAnswer } from "../verdict/run.ts";
@@ -7,7 +7,7 @@ import { sentences } from "./prose.ts";
 import { rowsSpec } from "./protocol-rows.ts";
 import { rounded } from "./values.ts";
 
-/** Battery life (bytes where no radio draws energy) beside missed alarms, one row a protocol; of language models, how fast they write. */
+/** Charts lifetime (bytes if no radio uses energy; tokens/s for language models) with missed alarms, one row per protocol. */
 export function tradeOffChart({ rows: told, unable, gauge }: RunAnswer): Chart | undefined {
   const isLife = gauge.kind === "life";
   const rows = told.flatMap((summary) => {

@@ -1,4 +1,4 @@
-/** Traffic over time. */
+/** Chart of traffic over time. */
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { RunTables } from "../../src/experiment/tables/description.ts";
 import type { Chart } from "./chart.ts";
@@ -6,10 +6,10 @@ import { type Line, linesOverTime } from "./lines.ts";
 import { sentences } from "./prose.ts";
 import { orZero, rounded, rowsBy, type TimeUnit, timeUnitOf } from "./values.ts";
 
-/** Points that a line has at most: as many as can be told apart on a page, and few enough to be means of something. */
+/** Few enough points to be legible and to average out noise. */
 const POINTS_MAX = 72;
 
-/** Bytes on air a second, one line a protocol; neighbouring intervals are joined. */
+/** Charts bytes on air per second, one line per protocol. */
 export function trafficChart(result: RunResult, { timeline }: RunTables): Chart | undefined {
   const protocols = Object.keys(result.protocols);
   const time = timeUnitOf(result.durationS);
@@ -33,7 +33,7 @@ export function trafficChart(result: RunResult, { timeline }: RunTables): Chart 
   });
 }
 
-/** The means of groups of neighbouring intervals, each in the middle of its group. */
+/** Averages groups of adjacent intervals, each plotted at its midpoint. */
 function lineOf(timeline: RunTables["timeline"], protocol: string, rows: readonly number[], time: TimeUnit): Line {
   const size = Math.max(1, Math.ceil(rows.length / POINTS_MAX));
   const t: number[] = [];

@@ -1,28 +1,28 @@
-/** Numbers as charts hold them: rounded, in a fitting unit of time, on logarithmic axes; and rows of tables by who they are about. */
+/** Value helpers for charts: rounding, formatting, time units, log ticks and row grouping. */
 
-/** Enough for what can be seen: a chart of a thousand px tells apart three digits. */
+/** Sufficient, since a 1,000 px chart resolves three digits. */
 const DIGITS = 4;
 
-/** A number to so many significant digits; `null` where it is undefined. */
+/** Rounds to significant digits; `null` if missing or not finite. */
 export function rounded(value: number | null | undefined, digits = DIGITS): number | null {
   if (value === null || value === undefined || !Number.isFinite(value)) return null;
   return Number(value.toPrecision(digits)) + 0;
 }
 
-/** A number that is drawn as 0 where it is undefined. */
+/** Returns the value, or 0 if missing or not finite. */
 export function orZero(value: number | null | undefined): number {
   return value !== null && value !== undefined && Number.isFinite(value) ? value : 0;
 }
 
-/** The rows of each name in a column, in the column's order. */
+/** Groups a column's row indices by value. */
 export function rowsBy(column: readonly string[]): ReadonlyMap<string, readonly number[]> {
   return Map.groupBy(column.keys(), (row) => column[row]!);
 }
 
-/** From so many decades on, only powers of ten have a number. */
+/** Over more decades, only powers of ten get ticks. */
 const DECADES_MAX = 3;
 
-/** Round numbers within the range of the values, all of which are above 0: powers of ten, over few decades their 2 and 5 too. */
+/** Returns log-axis ticks within the range of the (positive) values: powers of ten, plus 2× and 5× for short ranges. */
 export function decades(values: readonly number[]): readonly number[] {
   const least = values.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
   const most = values.reduce((a, b) => Math.max(a, b), 0);
@@ -35,9 +35,7 @@ export function decades(values: readonly number[]): readonly number[] {
   return ticks.filter((tick) => tick >= least && tick <= most);
 }
 
-/** A unit of time. */
 export interface TimeUnit {
-  /** Its symbol. */
   readonly unit: "s" | "min" | "h" | "d";
   readonly seconds: number;
 }
@@ -49,7 +47,7 @@ const UNITS: readonly TimeUnit[] = [
   { unit: "s", seconds: 1 },
 ];
 
-/** The largest unit of which a length of time has at least three. */
+/** Returns the largest unit that fits at least three times into the duration. */
 export function timeUnitOf(durationS: number): TimeUnit {
   return UNITS.find(({ seconds }) => durationS >= 3 * seconds) ?? UNITS.at(-1)!;
 }

@@ -5,7 +5,7 @@ import { DASHES } from "../charts/palette.ts";
 import { HOVER, HOVER_MARK, legendOf, percentAxis, percentOf, specOf, tips } from "../charts/parts.ts";
 import { RANGE, SOFT_INK } from "../charts/theme.ts";
 
-/** px. */
+/** Height of the chart of missed changes against repeats sent, one curve per encoder. */
 const HEIGHT = 380;
 
 export function encodersChart({ encoders, mayMiss }: EncodersResult): Chart {

@@ -3,7 +3,7 @@ import type { EncodersResult } from "../../src/experiment/meaning/result.ts";
 import { columnLines, type TableOptions, terminalOf } from "../text.ts";
 import { ENCODER_COLUMNS, encodersAnswer, factsOfEncoders, observerColumns, observerSentences } from "./words.ts";
 
-/** Ends with a newline. */
+/** Renders the encoder evaluation for terminals, with a final newline. */
 export function encodersInShort(result: EncodersResult, options?: TableOptions): string {
   const { style, prose } = terminalOf(options);
   const { headline, sentences } = encodersAnswer(result);

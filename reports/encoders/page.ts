@@ -1,4 +1,4 @@
-/** The page of encoders: the answer, the curves, and a table, in one file. */
+/** HTML report of an encoder evaluation: conclusion, trade-off curves and tables. */
 import type { EncodersResult } from "../../src/experiment/meaning/result.ts";
 import { drawingsOf } from "../page/figures.ts";
 import { bullets, type Html, html, tight } from "../page/html.ts";
@@ -12,7 +12,7 @@ import { ENCODER_COLUMNS, encodersAnswer, factsOfEncoders, observerColumns, obse
 
 const DATA_FILE = "encoders.csv";
 
-/** The page (`report.html`), its picture and the data behind it, by path. */
+/** Returns the page (`report.html`), its chart and its data, by path. */
 export async function encodersFiles(result: EncodersResult): Promise<{ readonly [path: string]: string }> {
   const chart = encodersChart(result);
   const picture = { chart, svg: await renderSvg(chart, "light") };
@@ -51,7 +51,7 @@ ${tableOf({
 </section>`;
 }
 
-/** Only where it was asked for. */
+/** Empty unless the observer analysis was requested. */
 function observerSection({ observers = [] }: EncodersResult): Html {
   if (observers.length === 0) return html``;
   return html`<section aria-labelledby="observer"><h2 id="observer">What an observer reads</h2>

@@ -1,4 +1,4 @@
-/** What encoders notice, in sentences. */
+/** Sentences, table columns and terminal summary of an encoder evaluation. */
 import type {
   AlignmentResult,
   EncoderResult,
@@ -10,7 +10,7 @@ import { count, wholePercent } from "../number.ts";
 import { capital } from "../protocols/words.ts";
 import type { ColumnOf } from "../text.ts";
 
-/** The threshold that the protocol's authors use for sentence vectors. */
+/** The protocol authors' threshold for sentence vectors. */
 const PUBLISHED = 0.35;
 
 /** "36–47 %". */
@@ -28,7 +28,7 @@ function correlationWords(value: number): string {
   return (Object.is(Math.round(value * 100), -0) ? 0 : value).toFixed(2).replace("-", "−");
 }
 
-/** What was measured, in a few words each. */
+/** Summarises the evaluation's text pairs in short phrases. */
 export function factsOfEncoders({ pairs }: EncodersResult): readonly string[] {
   return [
     `${count(pairs.count)} pairs of texts`,
@@ -38,7 +38,7 @@ export function factsOfEncoders({ pairs }: EncodersResult): readonly string[] {
   ];
 }
 
-/** The answer, and what it needs to be understood. */
+/** Returns the headline and its supporting sentences. */
 export function encodersAnswer(result: EncodersResult): { readonly headline: string; readonly sentences: string[] } {
   const { encoders, mayMiss, pairs, alignments } = result;
   const [best, ...others] = encoders.toSorted(byWorth);
@@ -65,13 +65,13 @@ export function encodersAnswer(result: EncodersResult): { readonly headline: str
   };
 }
 
-/** How many rows of the table may be as good as the best. */
+/** States how many rows are statistically tied with the best. */
 function alikeWords(alike: number, others: number): string {
   if (alike === others) return "By these pairs, no encoder and no form of vectors is certainly better than another.";
   return `Of the ${count(others)} other rows of the table, ${count(alike)} may be as good.`;
 }
 
-/** Fewer repeats first; of equals, who sends and computes less. */
+/** Fewest repeats sent first, then fewest bytes and operations. */
 function byWorth(a: EncoderResult, b: EncoderResult): number {
   const repeats = ({ wanted }: EncoderResult) => Math.round(wanted.repeatsSent * 100);
   return repeats(a) - repeats(b) || a.bytes - b.bytes || a.operations - b.operations;
@@ -90,7 +90,7 @@ function publishedSentence(encoders: readonly EncoderResult[]): readonly string[
     : [`At θ = ${PUBLISHED}, which the protocol publishes for sentences, ${found.join("; ")}.`];
 }
 
-/** Below this part of the correlation among themselves, nodes understand little of the others. Own choice. */
+/** Alignment is poor below this fraction of the within-encoder correlation. Our choice. */
 const LITTLE = 0.5;
 
 function alignmentSentence(one: AlignmentResult): string {
@@ -99,7 +99,6 @@ function alignmentSentence(one: AlignmentResult): string {
   return `Nodes with ${to} understand ${much} of the vectors of ${from}, after aligning both spaces by ${count(one.anchors)} texts: likeness follows the scores with a correlation of ${correlationWithBounds(correlation, correlationInterval)}, and of ${correlationWords(correlationWithin)} among themselves. Of ${count(texts)} texts they recognise ${wholePercent(recognised)}.`;
 }
 
-/** What else nodes with different encoders can do. */
 function rivalsOfAlignment(textBytes: number): string {
   return `The text itself takes ${count(textBytes)} bytes on average, needs no alignment, and is understood by all; of a list that both sides have agreed on, a number of two bytes is enough.`;
 }
@@ -109,7 +108,7 @@ function shortCount(value: number): string {
   return value < 1e6 ? count(value) : `${count(value / 1e6)} M`;
 }
 
-/** What an observer reads, by how many texts he knows. */
+/** Returns the columns of the eavesdropper table, one per number of known texts. */
 export function observerColumns(observers: readonly ObserverResult[]): readonly ColumnOf<ObserverResult>[] {
   const known = observers[0]?.named.map((one) => one.known) ?? [];
   return [
@@ -123,7 +122,7 @@ export function observerColumns(observers: readonly ObserverResult[]): readonly 
   ];
 }
 
-/** What the observer's table says, in short. */
+/** Summarises the eavesdropper table. */
 export function observerSentences(observers: readonly ObserverResult[]): readonly string[] {
   const [first] = observers;
   const most = first?.named.at(-1);

@@ -8,7 +8,7 @@ const UNKNOWN = "not known";
 
 interface Column {
   readonly title: string;
-  /** `undefined` where it is not known. */
+  /** `undefined` if unknown. */
   readonly cell: (harm: Harm, name: FaultName) => string | undefined;
 }
 
@@ -21,16 +21,16 @@ const COLUMNS: readonly Column[] = [
 ];
 
 export interface FaultTable {
-  /** Of the columns of which anything is known. */
+  /** Only columns with at least one known value. */
   readonly titles: readonly string[];
-  /** Of the protocols that were simulated with a fault. */
+  /** One per simulated combination of fault and protocol. */
   readonly rows: readonly FaultRow[];
 }
 
 export interface FaultRow {
   readonly fault: string;
   readonly protocol: string;
-  /** Under each title. */
+  /** Parallel to `titles`. */
   readonly cells: readonly string[];
 }
 
@@ -60,7 +60,7 @@ function unheardWords({ unheard }: Harm): string | undefined {
   return unheard === undefined ? undefined : `${count(unheard)} not heard`;
 }
 
-/** "2 h" for each strike; a relay that is gone for good has no recovery. */
+/** Battery life lost per occurrence: "2 h". A dead relay never recovers, so it has none. */
 function energyWords({ energyS }: Harm, name: FaultName): string | undefined {
   if (name === "relay") return "–";
   if (energyS === undefined) return undefined;

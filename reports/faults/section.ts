@@ -1,11 +1,11 @@
-/** What happens if something breaks, on a page. */
+/** HTML section on the impact of injected faults. */
 
 import type { FaultsTold } from "../../src/experiment/common-faults/told.ts";
 import { bullets, type Html, html, line, tight } from "../page/html.ts";
 import { type FaultTable, faultTable } from "./rows.ts";
 import { faultNotes, relaySentences } from "./words.ts";
 
-/** Nothing where nothing is known. */
+/** Renders the section; empty if there are no results. */
 export function faultsSection(told: FaultsTold | undefined): Html {
   if (told === undefined) return html``;
   const found = faultTable(told);

@@ -1,10 +1,10 @@
-/** What happens if something breaks, for terminals: all that is known, as a table. */
+/** Table of fault impact by fault and protocol, and its terminal rendering. */
 import type { FaultsTold } from "../../src/experiment/common-faults/told.ts";
 import { alignedLines, printable, proseLines } from "../text.ts";
 import { faultTable } from "./rows.ts";
 import { faultNotes, relaySentences } from "./words.ts";
 
-/** Lines that follow others, after an empty one; "" where nothing was tried. */
+/** Renders the tables for terminals, after a blank line; "" if no fault was simulated. */
 export function faultText(told: FaultsTold | undefined): string {
   if (told === undefined) return "";
   const { titles, rows } = faultTable(told);

@@ -1,29 +1,28 @@
-/** What happens if something breaks, in words. */
+/** Sentences on the impact of injected faults. */
 import type { FaultName } from "../../src/experiment/common-faults/faults.ts";
 import type { FaultsTold, Harm, HarmedProtocol } from "../../src/experiment/common-faults/told.ts";
 import { count, counted, duration } from "../number.ts";
 import { listWords } from "../protocols/words.ts";
 
-/** What people ask about first comes first. */
+/** In order of interest to users. */
 export const FAULTS: readonly FaultName[] = ["gateway", "jam", "relay"];
 
-/** What goes on after "if". */
+/** Describes a fault as a clause that follows "if". */
 export function faultWords(name: FaultName, { gateways }: Pick<FaultsTold, "gateways">): string {
   if (name === "jam") return "all radios are jammed for 1 min";
   if (name === "relay") return "the relay dies on which most nodes depend";
   return gateways > 1 ? "all gateways are down for 1 h" : "the gateway is down for 1 h";
 }
 
-/** The same where a line has to hold all. */
 function shortWords(name: "gateway" | "jam", { gateways }: FaultsTold): string {
   if (name === "jam") return "Radios jammed for 1 min";
   return gateways > 1 ? "Gateways down for 1 h" : "Gateway down for 1 h";
 }
 
-/** Sentences are no longer than this, so that each is a line. */
+/** One terminal line. */
 const WIDTH = 100;
 
-/** A sentence for each fault of which anything is known, each at most a line of a terminal. */
+/** Returns a one-line sentence for each fault that has results. */
 export function faultSentences(told: FaultsTold): readonly string[] {
   const [first, ...others] = told.protocols;
   const passing = (["gateway", "jam"] as const).flatMap((name) => {
@@ -41,10 +40,10 @@ export function faultSentences(told: FaultsTold): readonly string[] {
   return [...passing, ...relaySentences(told)];
 }
 
-/** "MQTT misses 1 alarm, 2 late"; "" where that is not known. */
+/** "MQTT misses 1 alarm, 2 late"; "" if unknown. */
 function alarmsWords(label: string, { missed, late }: Harm): string {
   if (missed === undefined) return "";
-  // Most alarms are rare: that none was harmed may only mean that none began meanwhile.
+  // Alarms are rare, so none may have occurred during the fault.
   if (missed === 0 && (late ?? 0) === 0) return `${label} misses no alarm, perhaps since none came`;
   if (missed === 0) return `${label} hears ${counted(late!, "alarm")} late`;
   return `${label} misses ${counted(missed, "alarm")}${late === undefined || late === 0 ? "" : `, ${count(late)} late`}`;
@@ -56,13 +55,13 @@ function recoveryWords(harm: Harm): string {
   return harm.unheard === undefined ? "" : `${count(harm.unheard)} not heard again`;
 }
 
-/** The battery life that a strike costs, where it is at least an hour. */
+/** Battery life lost per occurrence, if at least an hour. */
 function batteryWords({ energyS, strikes }: Harm): string {
   const hours = Math.round((energyS ?? 0) / 3600);
   return hours < 1 ? "" : `${count(hours)} h of battery${strikes === 1 ? "" : " each"}`;
 }
 
-/** " (Resonance: 53 min)": of those that take another time. */
+/** " (Resonance: 53 min)" for protocols with a different recovery time. */
 function rivalWords(harm: Harm, others: readonly HarmedProtocol[], name: FaultName): string {
   const own = heardWords(harm);
   const said = others.flatMap(({ label, harms }) => {
@@ -72,14 +71,14 @@ function rivalWords(harm: Harm, others: readonly HarmedProtocol[], name: FaultNa
   return said.length === 0 ? "" : ` (${said.join(", ")})`;
 }
 
-/** "4 min", rounded up; `undefined` where not all nodes were heard again, or it is not known. */
+/** Formats the recovery time, rounded up: "4 min". `undefined` if unknown or some nodes never recovered. */
 export function heardWords({ heardAgainS }: Harm): string | undefined {
   if (heardAgainS === undefined) return undefined;
   const step = heardAgainS > 60 ? 60 : 1;
   return duration(Math.max(1, Math.ceil(heardAgainS / step)) * step);
 }
 
-/** Who is cut off if a relay dies; nothing where nobody relays, or that is not known. */
+/** Describes the nodes cut off by a relay failure; empty without relays or data. */
 export function relaySentences(told: FaultsTold): readonly string[] {
   const { relayLoss, nodes } = told;
   if (relayLoss === undefined || relayLoss.relays === 0) return [];
@@ -90,7 +89,7 @@ export function relaySentences(told: FaultsTold): readonly string[] {
   return [`${start} ${behind === 1 ? "needs" : "need"} another way${none}.`];
 }
 
-/** What the sentences leave out, for a page. */
+/** Returns the additional notes for the HTML page. */
 export function faultNotes(told: FaultsTold): readonly string[] {
   const { relayLoss, protocols } = told;
   const harms = protocols.flatMap(({ harms }) => Object.values(harms));
@@ -112,7 +111,7 @@ const ABOUT_HARMS = [
   "A node that reports by exception may send nothing until its next heartbeat; until then its state is not known.",
 ];
 
-/** Which protocols have no row for a fault that others have one for. */
+/** Lists protocols that were not simulated with a fault although others were. */
 function untriedWords({ protocols, gateways }: FaultsTold): readonly string[] {
   return FAULTS.flatMap((name) => {
     const [tried, untried] = [true, false].map((is) =>

@@ -1,4 +1,4 @@
-/** A figure for a paper as Vega-Lite. One px is one pt in print; dashes and shapes keep lines apart in greyscale. */
+/** Vega-Lite specifications of figures for papers. One px is one pt in print; dashes and shapes distinguish lines in greyscale. */
 import type { TopLevelSpec } from "vega-lite";
 import { proseLines } from "../text.ts";
 
@@ -31,15 +31,15 @@ const DASHES = [[5, 2.5], [], [1.5, 1.5], [6, 2, 1.5, 2], [9, 3], [6, 2, 1.5, 2,
 const SHAPES = ["square", "circle", "triangle-up", "diamond", "triangle-down"];
 
 export const FONT_SIZE = 9;
-/** Of an average character, for wrapping text before it is measured. */
+/** Average character width, for wrapping text before it is measured. */
 const CHARACTER_WIDTH = 0.58 * FONT_SIZE;
 const NOTE_CHARACTER_WIDTH = 0.47 * (FONT_SIZE - 2);
 /** With its axis, one panel fills a column of 3.5 in (252 pt), and three fill the text width. */
 const PANEL = { alone: 195, several: 140, height: 125, gap: 14 };
 const KEY = { height: 12, sample: 26, gap: 5 };
-/** Positive values that span this factor get a logarithmic axis. Own choice. */
+/** Positive values that span this factor get a logarithmic axis. Our choice. */
 const LOG_SPAN = 50;
-/** Up to so many x values are the ticks of their axis. */
+/** With at most this many x values, each gets a tick. */
 const TICKS_MAX = 7;
 /** Without a precision, Vega would label a tick at 0.15 with "0.1". */
 const TICK_FORMAT = ",.10~r";
@@ -49,11 +49,11 @@ export function isLogarithmic(values: readonly number[]): boolean {
   return sorted[0] > 0 && sorted.at(-1)! >= LOG_SPAN * sorted[0];
 }
 
-/** The name of a figure's data, by which a page replaces it. */
+/** Name of a figure's data set, so that a page can replace it. */
 export const MARKS = "marks";
 export const POINT = { type: "point", filled: true, size: 26, opacity: 1 };
 
-/** The encodings that tell lines apart. */
+/** The encodings that distinguish lines. */
 export function stylesOf(lines: readonly string[]) {
   const styleOf = <A>(range: readonly A[]) => ({
     field: "line",
@@ -122,7 +122,7 @@ export interface Frame {
   readonly panels: readonly string[];
   readonly marks: readonly { readonly panel: string }[];
   readonly note: string;
-  /** Of the key; none: there is no key. */
+  /** Legend entries; empty for no legend. */
   readonly entries: readonly { readonly line: string; readonly hasShape: boolean; readonly hasDash: boolean }[];
   /** What each panel draws. */
   readonly layer: readonly object[];
@@ -130,7 +130,7 @@ export interface Frame {
   readonly transform?: readonly object[];
 }
 
-/** What all figures share: a key, panels with common scales, a note and the style. */
+/** The frame of every figure: legend, panels with common scales, note and style. */
 export function framedSpec({ panels, marks, note, entries, layer, transform }: Frame): TopLevelSpec {
   const columns = panels.length === 4 ? 2 : Math.min(3, panels.length);
   const width = panelWidth(panels);

@@ -1,4 +1,3 @@
-/** Further figures in the frame of spec.ts: a heat map, latency CDFs, and cost against missed alarms. */
 import type { TopLevelSpec } from "vega-lite";
 import { categoricalAxis, FONT_SIZE, type Frame, framedSpec, POINT, panelWidth, stylesOf, valueAxis } from "./spec.ts";
 
@@ -10,7 +9,7 @@ interface Steps {
   readonly steps: readonly string[];
 }
 
-/** Cells have room for their numbers up to this many columns and rows. */
+/** Cells show their values up to this many columns and rows. */
 const LABELLED_MAX = { x: 5, y: 10 };
 
 /** Marks have `x`, `y` and `mean`. Viridis is monotonic in lightness, so it survives greyscale. */
@@ -61,7 +60,7 @@ const EXTENTS = {
 
 const ALONG_LINE = { groupby: ["line"], sort: [{ field: "arm" }] };
 
-/** Marks stay where they are. Neighbours on a line that are closer than a label's size share one: "0.05–0.2". */
+/** Merges the labels of neighbouring marks that are closer than a label's size: "0.05–0.2". The marks do not move. */
 const MERGED_LABELS = [
   { window: ["x", "mean"].map((field) => ({ op: "lag", field, as: `${field}Before` })), ...ALONG_LINE },
   {

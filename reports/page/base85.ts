@@ -1,11 +1,11 @@
-/** Bytes as text that may stand in a script element: four bytes are five characters, where base64 takes more than that. */
+/** Base85 codec for embedding bytes in a script element; denser than base64. */
 
-/** 85 printable characters without `<` and `&`: nothing in the text is markup. Z85's (https://rfc.zeromq.org/spec/32/) has others for them. */
+/** Z85's alphabet (https://rfc.zeromq.org/spec/32/) with `<` and `&` replaced, so that the text contains no markup. */
 const CHARACTERS = "0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ.-:+=^!/*?_~>()[]{}@%$#";
 const GROUP_BYTES = 4;
 const GROUP_CHARACTERS = 5;
 
-/** The text; its last group tells how many bytes it is of, as it has one character more. */
+/** Encodes bytes. A final group of n bytes takes n + 1 characters. */
 export function base85Of(bytes: Uint8Array): string {
   const pieces: string[] = [];
   for (let from = 0; from < bytes.length; from += GROUP_BYTES) {
@@ -22,14 +22,14 @@ export function base85Of(bytes: Uint8Array): string {
   return pieces.join("");
 }
 
-/** The bytes of such a text. */
+/** Decodes the output of {@link encodeBase85}. */
 export function bytesOf(text: string): Uint8Array<ArrayBuffer> {
   const values = new Uint8Array(128);
   for (let i = 0; i < CHARACTERS.length; i++) values[CHARACTERS.charCodeAt(i)] = i;
   const bytes = new Uint8Array(Math.floor((text.length * GROUP_BYTES) / GROUP_CHARACTERS));
   for (let from = 0, to = 0; from < text.length; from += GROUP_CHARACTERS, to += GROUP_BYTES) {
     let number = 0;
-    // What is cut off counts as the highest digit, so that rounding leaves the bytes that are there as they were.
+    // Padding with the highest digit keeps the remaining bytes intact.
     for (let i = 0; i < GROUP_CHARACTERS; i++) {
       const code = text.charCodeAt(from + i);
       number = number * 85 + (Number.isNaN(code) ? 84 : values[code]!);

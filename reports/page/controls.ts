@@ -1,9 +1,9 @@
-/** What a reader may choose: which protocols the charts below show, which node is looked at, light or dark. */
+/** Form controls of a report page: visible protocols, selected node, theme and print mode. */
 import type { ChartSignals, PageChart } from "../charts/chart.ts";
 import type { NamedProtocol } from "../protocols/names.ts";
 import { type Html, html, line } from "./html.ts";
 
-/** The controls of the charts. They work with scripts only, and are hidden until these run. */
+/** Renders the chart controls, which stay hidden until scripts run. */
 export function controlsOf(protocols: readonly NamedProtocol[], charts: readonly PageChart[]): Html {
   const toggles = protocols.map(
     ({ name, colour }) =>
@@ -22,7 +22,7 @@ function choice(name: string, label: string, options: readonly string[]): readon
   return [html`<label class="choice">${label} <select name="${name}">${items}</select></label>`];
 }
 
-/** What the lists offer, by the signals that they set. */
+/** Returns the options of the drop-down lists, by signal. */
 export function choicesOf(charts: readonly PageChart[]): { readonly [S in "node" | "protocol"]: readonly string[] } {
   return { node: choices(charts, "node"), protocol: choices(charts, "protocol") };
 }
@@ -31,5 +31,5 @@ function choices(charts: readonly PageChart[], signal: keyof ChartSignals): read
   return [...new Set(charts.flatMap(({ chart }) => chart.signals[signal] ?? []))];
 }
 
-/** Light or dark, and what is printed; without scripts the page follows the system, and its answer is printed. */
+/** Theme and print selectors. Without scripts, the page follows the system theme and prints only the conclusion. */
 export const VIEW_CHOICES: Html = html`<form class="theme" hidden><label>Theme <select name="theme"><option value="system">as the system</option><option value="light">light</option><option value="dark">dark</option></select></label> <label>Print <select name="print"><option value="answer">the answer</option><option value="all">everything</option></select></label></form>`;

@@ -1,13 +1,13 @@
-/** Charts as figures: a heading, the drawing, what it shows in words, and what the page's script draws them from. */
+/** Renders charts as HTML figures, and builds the data from which the page's script draws them. */
 import type { Chart, PageChart } from "../charts/chart.ts";
 import { compileChart, vegaConfigOf, widthOf } from "../charts/compile.ts";
 import { choicesOf } from "./controls.ts";
 import { Html, html, tight } from "./html.ts";
 
-/** Pictures for those who run no scripts may take this much of a page, in characters. */
+/** Total size limit of the no-script fallback SVGs, in characters. */
 const PICTURES_MAX = 300_000;
 
-/** The figures of all charts. */
+/** Renders a figure for each chart. */
 export function figuresOf(charts: readonly PageChart[]): Html {
   let room = PICTURES_MAX;
   const figures = charts.map(({ chart, svg }) => {
@@ -30,12 +30,12 @@ function figure({ id, title, description, isWide }: Chart, svg: string | undefin
 </figure>`;
 }
 
-/** A picture inside a page needs no declaration; its styles, which the page's policy would refuse, are left out. */
+/** Strips the XML declaration, and the inline styles that the page's CSP would block. */
 function inlineSvg(svg: string): string {
   return svg.replace(/^[\s\S]*?(?=<svg)/, "").replace(/ style="[^"]*"/g, "");
 }
 
-/** What the page's script draws: specifications without a theme, the themes, and the signals that the page sets. */
+/** Returns the client script's input: unthemed specifications, the themes and the signals. */
 export function drawingsOf(protocols: readonly string[], charts: readonly PageChart[]): object {
   return {
     protocols,
@@ -49,7 +49,7 @@ export function drawingsOf(protocols: readonly string[], charts: readonly PageCh
   };
 }
 
-/** px that a picture says it takes: room that is kept until the chart is drawn. */
+/** Used to reserve space until the chart is drawn. */
 function heightOf(svg: string): number {
   return Number(/<svg[^>]* height="([\d.]+)"/.exec(svg)?.[1] ?? 0);
 }

@@ -1,10 +1,10 @@
-/** Markup in which text stays text: whatever is put into a template is escaped, unless it is markup itself. */
+/** HTML templates with automatic escaping. */
 import { printable } from "../text.ts";
 
-/** Markup that may stand in a page as it is. */
+/** Trusted markup, inserted without escaping. */
 export class Html {
   readonly markup: string;
-  /** @param markup trusted: written here, or escaped */
+  /** @param markup literal or already escaped */
   constructor(markup: string) {
     this.markup = markup;
   }
@@ -12,7 +12,7 @@ export class Html {
 
 type Part = Html | string | readonly Html[];
 
-/** A template of markup: `html\`<td>${text}</td>\``. Strings are escaped, for elements and quoted attributes alike. */
+/** Template tag for markup. Interpolated strings are escaped for both elements and quoted attributes. */
 export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): Html {
   return new Html(strings.reduce((markup, literal, i) => markup + markupOf(parts[i - 1]!) + literal));
 }
@@ -30,16 +30,15 @@ const ENTITIES: { readonly [character: string]: string } = {
   "'": "&#39;",
 };
 
-/** Text as it may stand in elements and quoted attributes. Directions that a name sets end with the name. */
+/** Escapes text for elements and quoted attributes, and isolates text that contains bidirectional controls. */
 export function escaped(text: string): string {
   const safe = visible(text).replace(/[&<>"']/g, (character) => ENTITIES[character]!);
   return OVERRIDES.test(safe) ? `\u2068${safe.replace(new RegExp(OVERRIDES, "gu"), "")}\u2069` : safe;
 }
 
-/** Characters that set the direction of what follows them. */
 const OVERRIDES = /[\u202a-\u202e\u2066-\u2069\u200e\u200f\u061c]/u;
 
-/** Lines stay lines; other control characters become spaces, and lone surrogates what an encoder would make of them. */
+/** Keeps line breaks; other control characters become spaces, and lone surrogates U+FFFD. */
 function visible(text: string): string {
   return text
     .split(/\r?\n/)
@@ -48,13 +47,13 @@ function visible(text: string): string {
     .toWellFormed();
 }
 
-/** Prose in which `names` between backticks are code. */
+/** Renders prose in which `backticked` spans become code. */
 export function prose(text: string): Html {
   const parts = text.trim().split(/`([^`\n]+)`/);
   return html`${parts.map((part, i) => (i % 2 === 0 ? html`${part}` : html`<code>${part}</code>`))}`;
 }
 
-/** One line of text, as tables and titles show it. */
+/** Reduces text to one printable line, for tables and titles. */
 export function line(text: string): string {
   return printable(text);
 }
@@ -62,18 +61,18 @@ export function line(text: string): string {
 const UNITS = "%|[mµ]?J|[mµ]?s|min|h|d|B|[kM]B|Hz|messages|times";
 const BEFORE_UNIT = new RegExp(`(?<=\\d) (?=(?:${UNITS})(?![\\p{L}\\p{N}]))`, "gu");
 
-/** A sentence whose numbers stay on one line with their units. */
+/** Puts a no-break space between each number and its unit. */
 export function tight(sentence: string): string {
   return sentence.replace(BEFORE_UNIT, "\u00a0");
 }
 
-/** Sentences as a list; nothing where there are none. */
+/** Renders sentences as a list; empty if there are none. */
 export function bullets(sentences: readonly string[]): Html {
   const items = sentences.map((sentence) => html`<li>${tight(sentence)}</li>`);
   return items.length === 0 ? html`` : html`<ul>${items}</ul>`;
 }
 
-/** A value as JSON that may stand inside a script element. */
+/** Serialises a value as JSON that is safe inside a script element. */
 export function embeddedJson(value: unknown): Html {
   const json = JSON.stringify(value) ?? "null";
   const safe = json.replace(/[<>&\u2028\u2029]/g, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, "0")}`);
@@ -81,8 +80,8 @@ export function embeddedJson(value: unknown): Html {
 }
 
 /**
- * How every page begins, up to its title.
- * @param policy its content security policy
+ * Renders the start of every page, up to its title.
+ * @param policy the content security policy
  */
 export function pageStart(policy: string): Html {
   return html`<!DOCTYPE html>

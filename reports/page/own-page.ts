@@ -1,25 +1,24 @@
-/** The page without a study: a log that somebody gives it, or an example, is simulated there. */
+/** Standalone simulator page, which simulates a user's log or a bundled example in the browser. */
 import { Html, html, pageStart } from "./html.ts";
 import { policyFor } from "./policy.ts";
 import { type PageSimulator, packedParts } from "./simulator.ts";
 import { STYLE } from "./style.ts";
 
-/** What somebody can begin with who has no log at hand. */
+/** A bundled example for users without a log. */
 export interface Example {
-  /** Of its text among the packed parts. */
+  /** Name of the packed part that holds its text. */
   readonly part: string;
-  /** On its button. */
+  /** Button label. */
   readonly label: string;
-  /** The file's. */
+  /** File name. */
   readonly name: string;
-  /** What is known of a log's nodes, by the options of `resonance advise`; left out for scenarios. */
+  /** Properties of a log's nodes, as options of `resonance advise`; omitted for scenarios. */
   readonly known?: { readonly [option: string]: string };
 }
 
-/** An example with the names of the files that its scenario needs: each is a packed part of that name. */
+/** `files` names the packed parts that the example's scenario needs. */
 type Complete = Example & { readonly files: readonly string[] };
 
-/** The style sheet of what only this page has. */
 const OWN_STYLE = `
 html{scroll-padding-top:0}
 .log-place{position:relative;display:grid;gap:.6rem;justify-items:center;text-align:center;border:2px dashed var(--soft-ink);border-radius:.75rem;background:var(--background);padding:clamp(1.5rem,5vw,3rem) 1rem;cursor:pointer}
@@ -61,7 +60,7 @@ button.log-go{background:var(--c0);border-color:var(--c0);color:var(--background
 }
 `;
 
-/** The whole page, UTF-8. */
+/** Renders the complete page. */
 export function ownPage(
   { starter, hashes, packed }: Omit<PageSimulator, "data" | "scenes">,
   examples: readonly Complete[],

@@ -1,4 +1,4 @@
-/** A run as one page: the answer on the first screen, and below it everything that an engineer checks. */
+/** HTML report of one run: the conclusion first, then the details needed to check it. */
 import { METRIC_COLUMNS } from "../../src/experiment/metrics/columns.ts";
 import type { RunResult } from "../../src/experiment/result.ts";
 import type { Answer } from "../answer/answer.ts";
@@ -21,21 +21,20 @@ import { pageWith } from "./shell.ts";
 import { type PageSimulator, simulatorSection } from "./simulator.ts";
 import { protocolTable, tableOf } from "./tables.ts";
 
-/** What a page is made of. */
 export interface PageInput {
   readonly result: RunResult;
   readonly answer: Answer;
-  /** In the order in which they are read. */
+  /** In display order. */
   readonly charts: readonly PageChart[];
   readonly provenance: Provenance;
-  /** The simulator, or why there is none. */
+  /** The embedded simulator, or the reason for its absence. */
   readonly simulator?: PageSimulator | string | undefined;
 }
 
-/** The chart that belongs to the answer. */
+/** The chart shown with the conclusion. */
 const PICTURE = "trade-off";
 
-/** The whole page, UTF-8. */
+/** Renders the complete page. */
 export function renderPage({ result, answer, charts, provenance, simulator }: PageInput): string {
   const ranked = runAnswerOf(result);
   const protocols = ranked.rows.map(({ named }) => named);
@@ -105,9 +104,11 @@ ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${String(a
 </section>`;
 }
 
-// All numbers of a run as a table: a row for each protocol, the columns that `resonance results` gives to a sweep's.
 
-/** The table. @param shown the protocols in the order of its rows */
+/**
+ * All metrics, one row per protocol, with the columns of `resonance results` for a sweep.
+ * @param shown the protocols in row order
+ */
 function runData({ protocols }: RunResult, shown: readonly NamedProtocol[]): CsvTable {
   return {
     columns: ["protocol", "kind", "name", ...METRIC_COLUMNS.map(({ path }) => path)],

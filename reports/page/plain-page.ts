@@ -1,12 +1,12 @@
-/** What pages without scripts have around their content: one file that asks no network for anything. */
+/** Template of self-contained pages without scripts. */
 import { Html, html, pageStart } from "./html.ts";
 import { policyFor } from "./policy.ts";
 import { STYLE } from "./style.ts";
 
 /**
- * A whole page, UTF-8.
- * @param facts stand above the title, and `about` below it
- * @param more what it adds to the style of all pages
+ * Renders a complete page.
+ * @param facts shown above the title; `about` is shown below it
+ * @param extraStyle appended to the common style sheet
  */
 export function plainPage(title: string, facts: Html, more: string, main: Html, about?: string): string {
   const style = STYLE + more;

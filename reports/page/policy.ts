@@ -1,10 +1,9 @@
-/** What a page may do: run its own scripts and styles, show pictures that it made itself, and nothing else. */
+/** Content security policy (CSP) of generated pages. */
 import { createHash } from "node:crypto";
 
 /**
- * The content security policy of a page that holds exactly these scripts and styles. Nothing may be asked for from any
- * network; pictures may come from memory (`data:`, `blob:`), as the ones that are saved do.
- * @param unpacked hashes of scripts that the page unpacks; where there are any, it may also start workers from memory
+ * Builds a policy that allows exactly these scripts and styles, `data:` and `blob:` images, and no network access.
+ * @param unpacked hashes of scripts that the page unpacks; if there are any, `blob:` workers are allowed too
  */
 export function policyFor(
   scripts: readonly string[],
@@ -22,12 +21,12 @@ export function policyFor(
   ].join("; ");
 }
 
-/** A script or a style, as a policy names it. */
+/** Returns the CSP hash source of a script or style. */
 export function hashOf(text: string): string {
   return `'sha256-${createHash("sha256").update(text, "utf8").digest("base64")}'`;
 }
 
-/** A script that ends where its element ends, and asks for no source map. */
+/** Makes a script safe to inline: escapes `</script` and `<!--`, and removes source map references. */
 export function embeddable(source: string): string {
   return source
     .replace(/^\/\/# sourceMappingURL=.*$/gm, "")

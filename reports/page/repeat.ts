@@ -2,10 +2,10 @@
 import type { RunResult } from "../../src/experiment/result.ts";
 import { type Html, html, line } from "./html.ts";
 
-/** A command that names a file of the page's folder. */
+/** Matches a command whose argument is a file in the page's folder. */
 const OF_FOLDER = /^resonance (run|resume) ([\w.-]+)$/;
 
-/** The section on repeating the run. */
+/** Renders the section. */
 export function repeatOf(result: RunResult, provenance: Provenance): Html {
   const digests = Object.entries(result.protocols).map(
     ([name, { digest }]) => html`<tr><th scope="row">${line(name)}</th><td><code>${digest}</code></td></tr>`,
@@ -39,31 +39,31 @@ function copied(id: string, command: Html): Html {
   return html`<div class="command"><pre tabindex="0"><code id="${id}">${command}</code></pre><button type="button" data-copy="${id}" hidden>Copy</button></div>`;
 }
 
-/** The page's script puts the folder before it, which only the browser knows. */
+/** The page's script prepends the folder, which is known only in the browser. */
 function fileOfFolder(name: string): Html {
   return html`<span data-file="${name}">${name}</span>`;
 }
 
-/** A file that the scenario named, as it was read. */
+/** An input file of the scenario. */
 export interface SourceFile {
   /** The setting that names it: "sensor.file". */
   readonly setting: string;
   readonly path: string;
-  /** Of its bytes, hexadecimal. */
+  /** Hash of its contents, in hexadecimal. */
   readonly sha256: string;
 }
 
-/** What makes a result repeatable. */
+/** The information needed to reproduce a result. */
 export interface Provenance {
-  /** The scenario's own words on itself; "" where it has none. */
+  /** The scenario's description, or "". */
   readonly description: string;
-  /** The scenario with changes, seed and every default in it, as YAML. */
+  /** The scenario as YAML, with overrides, seed and all defaults filled in. */
   readonly resolved: string;
   /** The command that repeats the run. */
   readonly command: string;
-  /** Of the scenario file's bytes, hexadecimal. */
+  /** Hash of the scenario file, in hexadecimal. */
   readonly scenarioSha256: string;
-  /** The version of Node that it ran on: "v24.21.0". */
+  /** Node version: "v24.21.0". */
   readonly node: string;
   readonly files: readonly SourceFile[];
 }

@@ -1,4 +1,4 @@
-/** The scripts that a page carries: Vega, its interpreter of expressions, and the page's own. */
+/** Scripts embedded in a page: Vega, its expression interpreter and the client code. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -8,8 +8,8 @@ import { embeddable } from "./policy.ts";
 const require = createRequire(import.meta.url);
 
 /**
- * The interpreter, an ES module, as a script that hangs itself onto Vega. What it imports, Vega's own script offers.
- * @throws Error where the module is not made as expected: a page with no charts would be worse
+ * Converts the interpreter from an ES module to a classic script that attaches to the global `vega`.
+ * @throws Error if the module's format has changed, rather than produce pages without charts
  */
 function withoutModule(source: string): string {
   const imports = /^import (\{[^}]*\}) from 'vega-util';$/m;
@@ -20,8 +20,8 @@ function withoutModule(source: string): string {
 }
 
 /**
- * Each script of a page, in the order in which they run; the licences of what others wrote come with it. They are read when
- * this module is loaded: a long run loads it before it begins, and where they have gone when it ends, its page needs them.
+ * The scripts in execution order, with third-party licences. They are read at module load, so that a long run can still write its page if
+ * the files disappear meanwhile.
  */
 export const PAGE_SCRIPTS: readonly string[] = read().map(embeddable);
 

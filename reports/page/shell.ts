@@ -1,4 +1,4 @@
-/** What every page has around its own content: head, title, choices, scripts and the policy that allows nothing else. */
+/** Content for the template of interactive pages, which adds head, title, controls, scripts and CSP. */
 import { VIEW_CHOICES } from "./controls.ts";
 import { embeddedJson, Html, html, line, pageStart, prose } from "./html.ts";
 import { policyFor } from "./policy.ts";
@@ -8,18 +8,18 @@ import { STYLE } from "./style.ts";
 
 export interface PageContent {
   readonly title: string;
-  /** What was run, in a few words each. */
+  /** Short phrases that summarise the run. */
   readonly facts: readonly string[];
-  /** The scenario's own words on itself; "" where it has none. */
+  /** The scenario's description, or "". */
   readonly about: string;
   readonly main: Html;
-  /** What the page's script draws. */
+  /** Chart data for the page's script. */
   readonly drawings: object;
-  /** The simulator, or why the page has none; its section is part of `main`. */
+  /** The embedded simulator, or the reason for its absence. Its section is part of `main`. */
   readonly simulator?: PageSimulator | string | undefined;
 }
 
-/** The whole page, UTF-8: one file that needs nothing else. */
+/** Renders a complete, self-contained page. */
 export function pageWith({ title, facts, about, main, drawings, simulator }: PageContent): string {
   const heading = line(title);
   const live = typeof simulator === "object" ? simulator : undefined;

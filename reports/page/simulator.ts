@@ -1,45 +1,45 @@
-/** The simulator in a page: packed, until somebody touches it. */
+/** The simulator embedded in a page, compressed until first use. */
 import { embeddedJson, Html, html } from "./html.ts";
 
-/** A world in which a protocol of the page's tables missed an alarm. */
+/** A replayable run in which a protocol of the page's tables missed an alarm. */
 export interface PageScene {
-  /** The row's. */
+  /** ID of the table row. */
   readonly arm: string;
   readonly seed: string;
-  /** Changes to the page's scenario, as after `--set`. */
+  /** Overrides of the page's scenario, in `--set` syntax. */
   readonly set: readonly string[];
-  /** By the scenario's names: the one that missed it, and one that did better there, if any did. */
+  /** Scenario names of the protocol that missed the alarm and of one that did better, if any. */
   readonly protocols: readonly string[];
 }
 
-/** What a page carries of the simulator, and what it simulates. */
+/** The embedded simulator's code and scenario. */
 export interface PageSimulator {
-  /** Starts with the page, and unpacks the rest when that is first needed. */
+  /** Bootstrap script, which unpacks the rest on first use. */
   readonly starter: string;
-  /** Of the scripts that it unpacks, as the page's policy names them: "'sha256-…'". */
+  /** CSP hashes of the unpacked scripts: "'sha256-…'". */
   readonly hashes: readonly string[];
-  /** Name → text, as `packed` makes it. */
+  /** Compressed assets by name (see `packForPage`). */
   readonly packed: { readonly [name: string]: string };
-  /** What its scripts read; plain data. */
+  /** Input of its scripts; plain data. */
   readonly data: PageScenario;
-  /** What its tables lead to. */
+  /** Runs that the page's tables link to. */
   readonly scenes: readonly PageScene[];
 }
 
-/** A scenario in a page. */
+/** A scenario embedded in a page. */
 export interface PageScenario {
-  /** As a scenario file. */
+  /** Text of the scenario file. */
   readonly scenario: string;
   readonly seed: string;
-  /** Texts of the files that it names, by these names. */
+  /** Contents of the files that it refers to, by name. */
   readonly files: { readonly [name: string]: string };
-  /** Names of files that do not travel with the page. */
+  /** Names of files that are not embedded. */
   readonly missing: readonly string[];
-  /** With which protocols its film begins; left out: the film chooses. */
+  /** Protocols that the animation shows initially. Default: chosen by the animation. */
   readonly protocols?: readonly string[];
 }
 
-/** Where in a page the simulator shows what it does; without it, why there is none. */
+/** Renders the simulator's section, or the reason for its absence. */
 export function simulatorSection(simulator: PageSimulator | string | undefined): Html {
   if (simulator === undefined) return html``;
   if (typeof simulator === "string") return html`<p class="without-simulator">${simulator}</p>`;
@@ -57,14 +57,14 @@ function logNote({ files, missing }: PageScenario): string {
   return [own, others].filter((sentence) => sentence !== "").join(" ");
 }
 
-/** Packed parts as elements that no browser runs. */
+/** Renders compressed assets as inert script elements. */
 export function packedParts(packed: PageSimulator["packed"]): readonly Html[] {
   return Object.entries(packed).map(
     ([name, text]) => html`<script type="application/gzip" id="packed-${name}">${new Html(text)}</script>\n`,
   );
 }
 
-/** The packed scripts and what they read, as elements that no browser runs. */
+/** Renders the compressed scripts and their input as inert script elements. */
 export function simulatorData({ packed, data, scenes }: PageSimulator): Html {
   return html`${packedParts(packed)}<script type="application/json" id="live-scenes">${embeddedJson(scenes)}</script>
 <script type="application/json" id="live-data">${embeddedJson(data)}</script>`;

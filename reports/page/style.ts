@@ -1,9 +1,9 @@
-/** What a page looks like: system fonts, the colours of the charts, and room to read. */
+/** Style sheet of the report pages, with system fonts and the charts' colours. */
 
 import type { Theme } from "../charts/chart.ts";
 import { PALETTES } from "../charts/palette.ts";
 
-/** A theme's colours as properties. */
+/** A theme's colours as CSS custom properties. */
 function colours(theme: Theme): string {
   const { background, ink, softInk, grid, protocols } = PALETTES[theme];
   const named = { background, ink, "soft-ink": softInk, grid };
@@ -15,7 +15,6 @@ function colours(theme: Theme): string {
 
 const SWATCHES = PALETTES.light.protocols.map((_, i) => `.c${i}{background:var(--c${i})}`).join("");
 
-/** The style sheet of every page. */
 export const STYLE = `
 :root{${colours("light")}}
 @media (prefers-color-scheme:dark){:root:not([data-theme=light]){${colours("dark")}}}

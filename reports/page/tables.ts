@@ -1,4 +1,4 @@
-/** All figures as one table: protocols side by side, ratios below the values. */
+/** HTML tables and lists of protocols and their metrics. */
 import { NOT_AVAILABLE } from "../number.ts";
 import type { TableColumn } from "../protocols/columns.ts";
 import { isAsWritten, type NamedProtocol } from "../protocols/names.ts";
@@ -7,7 +7,10 @@ import type { Row } from "../row-maker.ts";
 import type { Comparison } from "../rows.ts";
 import { type Html, html, line, tight } from "./html.ts";
 
-/** The table. @param protocols in the order of its columns */
+/**
+ * Renders all metrics with protocols side by side and ratios below the values.
+ * @param protocols in column order
+ */
 export function tableOf(comparison: Comparison, protocols: readonly NamedProtocol[]): Html {
   const { reference, sections } = comparison;
   const places = protocols.map(({ protocol }) => comparison.protocols.indexOf(protocol));
@@ -43,13 +46,13 @@ export interface ProtocolTable {
   readonly columns: readonly TableColumn[];
   /** Rows that are emphasised. */
   readonly strong: ReadonlySet<Summary>;
-  /** Whether the scenario's own names are told as well, where they are others. */
+  /** Whether to also show the scenario's protocol names, where they differ. */
   readonly withShortName?: boolean;
 }
 
 /**
- * Protocols as a table, one row each: what they cost, what they miss, and what else a page tells of them. Phones show each row as a
- * block, for which cells know their titles; roles keep it a table for those who hear it.
+ * Renders a table with one row per protocol. On phones each row becomes a block, so cells carry their titles; ARIA roles keep it a table
+ * for screen readers.
  */
 export function protocolTable({ caption: about, rows, columns, strong, ...more }: ProtocolTable): Html {
   const withShortName = more.withShortName === true && rows.some(({ label, named }) => !isAsWritten(label, named));

@@ -1,4 +1,3 @@
-/** What tables and sentences call the arms of a study. */
 import type { Arm, Parameters, Study } from "../../src/experiment/sweep/study.ts";
 import { SettingWords } from "../study/settings.ts";
 import { namedProtocols } from "./names.ts";

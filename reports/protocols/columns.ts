@@ -1,4 +1,4 @@
-/** What tables of protocols tell of each on pages. */
+/** Column definitions for the protocol tables on HTML pages. */
 import type { Measures } from "../../src/experiment/sweep/study.ts";
 import { isWriter } from "../../src/verdict/contest.ts";
 import { typicalOf } from "../../src/verdict/spread.ts";
@@ -8,14 +8,13 @@ import { bytesWords, type Gauge, short } from "./gauge.ts";
 import type { Summary } from "./summary.ts";
 import { answeredWords, costWords, missedWords, shareWords } from "./words.ts";
 
-/** One quantity of every protocol. */
 export type TableColumn = ColumnOf<Summary>;
 
 const NOT_KNOWN = "not known";
 
 /**
- * What decides: what the verdict compares, and missed alarms; of language models, how fast they write and what that takes.
- * @param missedIn says how many were missed
+ * The primary metric and missed alarms; for language models, token rate, latency and energy.
+ * @param missedIn formats the missed alarms
  */
 export function decidingColumns(gauge: Gauge, missedIn = missedWords): readonly TableColumn[] {
   if (gauge.kind === "speed") return WRITING;
@@ -36,7 +35,7 @@ const WRITING: readonly TableColumn[] = [
   columnOf("joules a token", ({ answerTokenJ }) => answerTokenJ, short),
 ];
 
-/** A metric in the typical world. */
+/** A column with a metric's median over the seeds. */
 export function columnOf(
   title: string,
   metric: (world: Measures) => number | null | undefined,
@@ -52,14 +51,14 @@ export function columnOf(
   };
 }
 
-/** What was chosen of the swept settings; left out where rows are called by them, and where language models have none. */
+/** The tuned parameters; omitted if the row labels show them, or for language models without any. */
 export function settingsColumns(rows: readonly Summary[]): readonly TableColumn[] {
   if (rows.some(({ label, settings }) => label === settings)) return [];
   if (rows.every(({ arm, settings }) => settings === "" && isWriter(arm))) return [];
   return [{ title: "settings", isText: true, cell: ({ settings }) => (settings === "" ? "as given" : settings) }];
 }
 
-/** What else it takes, beside what decides: energy where a radio draws it, and bytes. */
+/** Secondary costs: bytes sent, and energy if lifetime is the primary metric. */
 export function needColumns({ kind }: Gauge): readonly TableColumn[] {
   return kind === "bytes" || kind === "speed" ? [] : kind === "life" ? [ENERGY, BYTES] : [BYTES];
 }
@@ -73,27 +72,27 @@ const BYTES: TableColumn = {
   cell: ({ bytes }) => (bytes === undefined ? NOT_KNOWN : bytesWords(bytes.median)),
 };
 
-/** How late questions are answered. */
+/** The delay column, for protocols that answer questions. */
 export function answerColumns(gauge: Gauge, rows: readonly Summary[]): readonly TableColumn[] {
   return gauge.events === "questions" ? delayColumns(rows) : [];
 }
 
-/** How late alarms are known, where any was noticed: the median, of the first world. */
+/** The median detection delay in the first run, if any alarm was detected. */
 export function delayColumns(rows: readonly Summary[]): readonly TableColumn[] {
   const delayS = ({ arm }: Summary) => arm.worlds.find((world) => world !== undefined)?.detectionDelayS?.p50;
   if (rows.every((one) => delayS(one) === undefined || isWriter(one.arm))) return [];
   return [{ title: "detection delay", cell: (one) => delayWords(delayS(one)) }];
 }
 
-/** What is run on LoRa only, where all nodes share a slow channel. */
+/** Protocols that run only on LoRa, where all nodes share a slow channel. */
 const ON_LORA = new Set(["meshtastic", "meshcore", "lorawan"]);
 
-/** Whether a LoRa network carries what is said, where one of its own protocols is among those compared. */
+/** PDR and channel load, if a LoRa protocol is among those compared. */
 export function carryingColumns(rows: readonly Summary[]): readonly TableColumn[] {
   if (!rows.some(({ arm }) => ON_LORA.has(arm.kind))) return [];
   const isSent = ({ arm }: Summary) => arm.worlds.some((world) => (world?.expectedDeliveries ?? 0) > 0);
   return [
-    // As the answer says it: of all worlds together.
+    // Pooled over all seeds, as in the conclusion.
     { title: "PDR", cell: (one) => (isSent(one) ? shareWords(one.delivered) : NOT_KNOWN) },
     columnOf("channel load", ({ channelLoad }) => channelLoad?.mean, shareWords, NOT_KNOWN),
   ];

@@ -1,4 +1,4 @@
-/** What a protocol costs, as sentences, tables and pictures show it: what its verdict compares. */
+/** The metric by which a study ranks protocols (lifetime, energy, bytes or token rate), with its unit and formatting. */
 
 import type { Measures, Study } from "../../src/experiment/sweep/study.ts";
 import { eventsOf } from "../../src/verdict/contest.ts";
@@ -7,24 +7,23 @@ import { fittingScale, type Scale } from "../number.ts";
 import { ENERGY, POWER } from "../row-maker.ts";
 import { printable } from "../text.ts";
 
-/** A quantity by which protocols are compared. */
 export interface Gauge {
   /**
-   * Battery life where batteries are known; energy or power where the scenario asks for it; bytes where links cost no energy; tokens a
-   * second where all run language models.
+   * `life` if batteries are known; `energy` or `power` if the scenario selects it; `bytes` if links cost no energy; `speed` (tokens/s) for
+   * language models.
    */
   readonly kind: "life" | "energy" | "power" | "bytes" | "speed";
-  /** As tables call it. */
+  /** Column title. */
   readonly name: string;
-  /** What protocols are to notice, or to answer. */
+  /** Whether the protocols detect alarms or answer questions. */
   readonly events: ReturnType<typeof eventsOf>;
-  /** With its unit, as an axis names it. */
+  /** Axis title, with the unit. */
   readonly title: string;
-  /** Units that one base unit (year, J, W, byte or token a second) has in the pictures. */
+  /** Chart units per base unit (year, J, W, byte or token/s). */
   readonly perBase: number;
-  /** Its value in one world, in base units; `undefined` where it has none. */
+  /** The value in one run, in base units; `undefined` if there is none. */
   readonly of: (measures: Measures) => number | undefined;
-  /** For people: "6.8 years"; of speeds the number alone. */
+  /** Formats a value: "6.8 years"; token rates have no unit. */
   readonly show: (value: number) => string;
   /** Whether `a` is better than `b`. */
   readonly isBetter: (a: number, b: number) => boolean;
@@ -45,7 +44,7 @@ const BYTES: readonly Scale[] = [
 const NAMES = { energy: "energy", power: "power", bytes: "bytes sent" } as const;
 const SCALES = { energy: ENERGY, power: POWER, bytes: BYTES } as const;
 
-/** The gauge of a study. */
+/** Selects the primary metric of a study. */
 export function gaugeOf(study: Pick<Study, "arms" | "verdict">): Gauge {
   const measured = study.arms.flatMap(({ worlds }) => worlds.filter((world) => world !== undefined));
   const kind = kindOf(study);
@@ -96,13 +95,13 @@ const SPEED: Gauge = {
   isBetter: (a, b) => a > b,
 };
 
-/** A length of time in the unit that people use: 6.8 years, 47 days, 5 hours. */
+/** Formats a time in a fitting unit: 6.8 years, 47 days, 5 hours. */
 export function yearsWords(years: number): string {
   const isLong = years > LIFE_TOLD_MAX && withUnit(years, YEARS) !== withUnit(LIFE_TOLD_MAX, YEARS);
   return isLong ? `more than ${LIFE_TOLD_MAX} years` : withUnit(years, YEARS);
 }
 
-/** Costs make no difference within the margin of every verdict, or where both lie beyond what answers tell. */
+/** Whether two values are within the equivalence margin, or print the same. */
 export function isAlike(a: number, b: number, { show }: Gauge): boolean {
   const most = Math.max(a, b);
   return show(a) === show(b) || (Number.isFinite(most) && Math.abs(a - b) <= MARGIN * most);

@@ -1,16 +1,15 @@
-/** What protocols are called for people, and their colours: one name and one colour a kind, on every page. */
+/** Display names and colours of protocols and arms, the same on every page. */
 import { printable } from "../text.ts";
 
-/** A kind of protocol for readers who have not seen a scenario. */
 interface KindWords {
   readonly name: string;
-  /** For a row of a table, where that is shorter. */
+  /** Shorter form for table rows. */
   readonly label?: string;
-  /** What it does, as a sentence. */
+  /** One sentence for the glossary. */
   readonly meaning: string;
-  /** Position in the themes' colours of protocols. */
+  /** Index into the theme's protocol colours. */
   readonly colour: number;
-  /** Whether protocols of this kind are rivals of each other: each has the name that its scenario gives it, and a colour of its own. */
+  /** Protocols of this kind are compared with each other, so each keeps its scenario name and gets its own colour. */
   readonly isCalledByScenario?: true;
 }
 
@@ -98,32 +97,32 @@ const KINDS: { readonly [kind: string]: KindWords } = {
   },
 };
 
-/** Colours of kinds in a theme; as many darker ones follow. */
+/** Number of protocol colours in a theme; as many darker variants follow. */
 export const KIND_COLOURS = 8;
 
-/** Of kinds that are not known here. */
+/** Colour of kinds that are not in KINDS. */
 const OTHER_COLOUR = 7;
 
-/** A protocol as a page shows it. */
+/** A protocol's display names and colour. */
 export interface NamedProtocol {
   /** Its name in the scenario. */
   readonly protocol: string;
   readonly kind: string;
-  /** For people, unique among those named together: "MQTT with deadband (compact)". */
+  /** Display name, unique within the set: "MQTT with deadband (compact)". */
   readonly name: string;
-  /** The same for a row of a table: "MQTT, deadband (compact)". */
+  /** Form for table rows: "MQTT, deadband (compact)". */
   readonly label: string;
-  /** Position in the themes' colours of protocols: that of its kind, of every second one the darker one. */
+  /** Index into the theme's protocol colours; every second protocol of a kind gets the darker variant. */
   readonly colour: number;
 }
 
-/** Names of protocols by their names in the scenario. Variants of a kind have their own words in brackets. */
+/** Maps scenario names to display names. Variants of a kind get a suffix in brackets. */
 export function namedProtocols(
   protocols: readonly { readonly protocol: string; readonly kind: string }[],
 ): ReadonlyMap<string, NamedProtocol> {
   const named = new Map<string, NamedProtocol>();
   const taken = new Set<string>();
-  // For the user's own, which else would be as grey as the truth.
+  // Unused colours go to custom protocols, which would otherwise be grey like the ground truth.
   const free = [...Array(KIND_COLOURS).keys()].filter((one) => !protocols.some(({ kind }) => kindColour(kind) === one));
   for (const { protocol, kind } of protocols) {
     if (named.has(protocol)) continue;
@@ -150,12 +149,12 @@ export function namedProtocols(
   return named;
 }
 
-/** Words that have capitals wherever they stand: of computers that people run language models on, and of what these exchange. */
+/** Capitalisation of computer and format names in language-model scenarios. */
 const CAPITALS =
   "CM5 Core DGX Desktop Framework GB Google Intel JSON Jetson MacBook Mac Max NVIDIA Nano Office Orin PC Pi Pro RTX Raspberry Spark Studio Super Ultra";
 const SPELLED = new Map(CAPITALS.split(" ").map((word) => [word.toLowerCase(), word]));
 
-/** A name of a scenario as people write it: "Mac mini M4 alone" of "mac-mini-m4-alone". */
+/** Turns "mac-mini-m4-alone" into "Mac mini M4 alone". */
 function readable(name: string): string {
   return printable(name)
     .split(/[-_ ]+/)
@@ -163,12 +162,12 @@ function readable(name: string): string {
     .join(" ");
 }
 
-/** Whether a label says what the scenario calls a protocol, if need be without its hyphens. */
+/** Whether a label equals the protocol's scenario name, apart from hyphens and capitals. */
 export function isAsWritten(label: string, { protocol, kind, name }: NamedProtocol): boolean {
   return label === protocol || (label === name && KINDS[kind]?.isCalledByScenario === true);
 }
 
-/** What a scenario's name adds to the kind: " (tree)" of "resonance-tree". */
+/** The suffix of a variant: " (tree)" for "resonance-tree". */
 function variantOf(protocol: string, kind: string): string {
   const plain = kindName(kind)
     .toLowerCase()
@@ -178,17 +177,17 @@ function variantOf(protocol: string, kind: string): string {
   return ` (${printable(own)})`;
 }
 
-/** What the kinds mean, each with its name; kinds that are not known here are left out. */
+/** Name and description of each kind; unknown kinds are omitted. */
 export function glossaryOf(kinds: readonly string[]): readonly { readonly name: string; readonly meaning: string }[] {
   return [...new Set(kinds)].flatMap((kind) => (Object.hasOwn(KINDS, kind) ? [KINDS[kind]!] : []));
 }
 
-/** Position of a kind's colour in the themes' colours of protocols. */
+/** A kind's index into the theme's protocol colours. */
 export function kindColour(kind: string): number {
   return Object.hasOwn(KINDS, kind) ? KINDS[kind]!.colour : OTHER_COLOUR;
 }
 
-/** A kind's name for people. */
+/** A kind's display name. */
 export function kindName(kind: string): string {
   return Object.hasOwn(KINDS, kind) ? KINDS[kind]!.name : printable(kind);
 }

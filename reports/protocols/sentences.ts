@@ -1,4 +1,3 @@
-/** A protocol's lifetime with its range, and its missed alarms, as parts of sentences. */
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
 import { eventsOf } from "../../src/verdict/contest.ts";
 import { LIFE_TOLD_MAX } from "../../src/verdict/need.ts";
@@ -15,8 +14,8 @@ export function costOf(one: Summary, gauge: Gauge): string {
 }
 
 /**
- * The cost alone: with its range, where seeds are enough for one, and from the worst case on, where a scenario leaves much open. The age
- * that ends a battery is no estimate.
+ * The primary metric's value: with its interval if there are enough seeds, and starting at the worst case if the scenario leaves parameters
+ * open. A lifetime capped by shelf life has no interval.
  */
 export function amountOf({ range, cost, isAtShelfLife, worstYears }: Summary, gauge: Gauge): string {
   const isKnown = range !== undefined && !isAtShelfLife;
@@ -25,14 +24,14 @@ export function amountOf({ range, cost, isAtShelfLife, worstYears }: Summary, ga
   return `${leastWords(worstYears, most)} to ${most}`;
 }
 
-/** Before the other end of a range: "9 months", rounded down, where the other end is in years. */
+/** The lower end of a range: "9 months", rounded down, if the upper end is in years. */
 function leastWords(years: number, most: string): string {
   const months = Math.floor(12 * years);
   if (!/ years?$/.test(most)) return withoutUnit(yearsWords(years), most);
   return years < 1 && months > 1 ? `${months} months` : yearsWords(years).replace(/ years?$/, "");
 }
 
-/** "6.7 to 6.9 years", never narrower than the range found; "6.8 years" where both ends read alike. */
+/** "6.7 to 6.9 years", never narrower than the interval; "6.8 years" if both ends print the same. */
 function yearsWithin({ low, high }: Interval): string {
   const from = yearsWords(low);
   if (low >= LIFE_TOLD_MAX) return `more than ${LIFE_TOLD_MAX} years`;
@@ -41,7 +40,10 @@ function yearsWithin({ low, high }: Interval): string {
   return from === to ? from : `${withoutUnit(from, to)} to ${to}`;
 }
 
-/** "none of 436 alarms is missed", "0.4 to 1.7 % of 436 alarms are missed", "1 of 3 alarms is missed at times"; of questions, how many are answered. */
+/**
+ * "none of 436 alarms is missed", "0.4 to 1.7 % of 436 alarms are missed", "1 of 3 alarms is missed at times"; for questions, the share
+ * answered.
+ */
 export function missedOf({ missed, arm }: Summary): string {
   if (missed === undefined) return "missed alarms are not known";
   if (eventsOf(arm.kind) === "questions")
@@ -58,14 +60,14 @@ export function missedOf({ missed, arm }: Summary): string {
   return `${interval === undefined ? shareWords(share) : shareRange(interval)} of ${count(alarms)} alarms are missed`;
 }
 
-/** An alarm that stays raised at the sink for so long after its end is mentioned, s. Own choice. */
+/** An alarm that stays raised at the sink this long after its end is reported as stale, s. Our choice. */
 export const STALE_S = 30 * 60;
 
-/** A unit that the next quantity has as well is said once: "6.7 instead of 3 years". */
+/** Drops a unit that the next quantity repeats: "6.7 instead of 3 years". */
 function withoutUnit(here: string, next: string): string {
   const unit = next.slice(next.lastIndexOf(" "));
   return here.endsWith(unit) ? here.slice(0, -unit.length) : here;
 }
 
-/** Above this share of the channel's time, queues and collisions decide more than protocols. */
+/** Channel load above which queues and collisions matter more than the protocol. */
 export const CONGESTED = 0.5;

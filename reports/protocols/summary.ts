@@ -1,4 +1,4 @@
-/** What each arm of a study came to over its worlds. */
+/** Summary statistics of each arm of a study over its seeds. */
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
 import type { Arm, Measures, Study } from "../../src/experiment/sweep/study.ts";
 import { type Missed, missedBy, staleS } from "../../src/verdict/alarms.ts";
@@ -9,35 +9,34 @@ import type { SettingWords } from "../study/settings.ts";
 import type { Gauge } from "./gauge.ts";
 import { type NamedProtocol, namedProtocols } from "./names.ts";
 
-/** One protocol with one choice of settings, over all its worlds. */
 export interface Summary {
   readonly arm: Arm;
   readonly named: NamedProtocol;
-  /** What answers, tables and charts call it: the protocol's name, or its settings where one protocol is compared with itself. */
+  /** Display label: the protocol's name, or its settings if one protocol is compared with itself. */
   readonly label: string;
-  /** What was chosen, in words; "" where nothing was. */
+  /** The tuned parameters as text; "" if there are none. */
   readonly settings: string;
   readonly worlds: number;
-  /** In the gauge's base units. */
+  /** The primary metric, in its base unit. */
   readonly cost: Spread | undefined;
-  /** Between which years the battery life of the typical world lies, by the worlds that judge; `undefined` where they are too few, or it is not compared. */
+  /** Interval of the median lifetime over the evaluation seeds, years; `undefined` if they are too few or lifetime is not compared. */
   readonly range: Interval | undefined;
   /**
-   * How short the battery life may be where all that the scenario leaves open is unfavourable, years; `undefined` where nothing is
-   * open, where that changes little, or where it is not known.
+   * Lifetime if every parameter that the scenario leaves open is unfavourable, years; `undefined` if none is open, or the effect is small
+   * or unknown.
    */
   readonly worstYears?: number | undefined;
   /** `undefined` where no event happened, or none is defined. */
   readonly missed: Missed | undefined;
-  /** For how long the audience typically believed in an alarm that was over, at worst, s. */
+  /** Median over the seeds of the longest time that an ended alarm stayed raised at the sink, s. */
   readonly staleS: number | undefined;
-  /** Share of the messages that reached their audience. */
+  /** Packet delivery ratio. */
   readonly delivered: number;
   readonly energyJ: Spread | undefined;
-  /** The same over the time in which nodes were alive. */
+  /** Energy divided by the time in which nodes were alive. */
   readonly powerW: Spread | undefined;
   readonly bytes: Spread | undefined;
-  /** In most worlds, the first battery ended by its age rather than for want of charge. */
+  /** Whether, in most runs, the first battery reached its shelf life before it was empty. */
   readonly isAtShelfLife: boolean;
 }
 
@@ -75,17 +74,17 @@ export function summariesOf(
   });
 }
 
-/** Lives that may be shorter by less than this part are told without a remark. Own choice. */
+/** A worst case within this fraction of the nominal lifetime is not reported. Our choice. */
 const SLIGHTLY = 0.1;
 
-/** In the typical world. */
+/** Median over the seeds. */
 function worstYears(worlds: readonly Measures[], cost: Spread | undefined): number | undefined {
   const worst = spreadOf(worlds.flatMap((world) => worstLifeYears(world) ?? []))?.median;
   if (worst === undefined || cost === undefined) return undefined;
   return worst < (1 - SLIGHTLY) * Math.min(cost.median, LIFE_TOLD_MAX) ? worst : undefined;
 }
 
-/** All lives end together at the shelf life; so the first one ended there if half of them did no later. */
+/** All batteries reach their shelf life together, so the first death was there if it equals the median. */
 function isFirstAtShelfLife({ lifeDays }: Measures): boolean {
   return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
 }

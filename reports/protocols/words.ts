@@ -1,40 +1,40 @@
-/** Words for what protocols cost and miss. */
+/** Formats protocol metrics (lifetime, missed alarms, shares) for tables and sentences. */
 import type { Interval } from "../../src/experiment/statistics/interval.ts";
 import type { Missed } from "../../src/verdict/alarms.ts";
 import { count, counted, outward, ROUNDING } from "../number.ts";
 import { type Gauge, short } from "./gauge.ts";
 import type { Summary } from "./summary.ts";
 
-/** A share as people say it, never rounded to none or to all: "0.3 %". */
+/** A fraction as a percentage, never rounded to 0 or 100: "0.3 %". */
 export function shareWords(share: number): string {
   const percent = share * 100;
   if (percent > 99 && percent < 100) return "over 99 %";
   return `${short(percent)} %`;
 }
 
-/** "0.1 to 1.7 %", of two shares: never a narrower range than the one found. */
+/** An interval of fractions, rounded outwards: "0.1 to 1.7 %". */
 export function shareRange({ low, high }: Interval): string {
   const [from, to] = outward(low * 100, high * 100, high < 0.1 ? 1 : 0);
   if (from === to) return `${to} %`;
   return from === 0 ? `at most ${to} %` : `${from} to ${to} %`;
 }
 
-/** "none of 430", "2 of 430 (0.47 %)": how many of all alarms are missed, each counted once. */
+/** "none of 430", "2 of 430 (0.47 %)": the number of distinct alarms missed. */
 export function missedWords(missed: Missed | undefined): string {
   if (missed === undefined) return "not known";
-  // Beside a count of few, a share of all cases looks like a wrong division: "1 of 3 (15 %)".
+  // With few alarms, the pooled percentage would look like a wrong division: "1 of 3 (15 %)".
   const isPlain = missed.missed > 0 && missed.alarms < FEW_ALARMS && goneIn(missed).isAtTimes;
   return missedWith(missed, isPlain ? undefined : shareWords(missed.share));
 }
 
-/** The same with its interval, where several seeds give one: "2 of 430 (0.1 to 1.7 %)". */
+/** Missed alarms with their interval, if there are several seeds: "2 of 430 (0.1 to 1.7 %)". */
 export function missedWithin(missed: Missed | undefined): string {
   if (missed?.interval === undefined) return missedWords(missed);
   const range = shareRange(missed.interval);
   return missed.missed === 0 ? `none of ${count(missed.alarms)} (${range})` : missedWith(missed, range);
 }
 
-/** "86 % (84 to 88 %)": how many questions are answered rightly, with its interval where several seeds give one. */
+/** "86 % (84 to 88 %)": the share of correct answers, with its interval if there are several seeds. */
 export function answeredWords(missed: Missed | undefined): string {
   if (missed === undefined) return "not known";
   const { interval, share } = missed;
@@ -42,10 +42,10 @@ export function answeredWords(missed: Missed | undefined): string {
   return `${shareWords(1 - share)}${range ?? ""}`;
 }
 
-/** So few alarms are counted in sentences, not told as a share. Own choice. */
+/** Below this many alarms, sentences give counts instead of percentages. Our choice. */
 export const FEW_ALARMS = 20;
 
-/** How many alarms went unnoticed. Several nodes and seeds may meet the same alarm, and miss it only at times. */
+/** Counts the distinct alarms missed. `isAtTimes`: only some of the nodes and seeds missed them. */
 export function goneIn({ alarms, everMissed, share }: Missed) {
   const usual = share * alarms;
   const isFew = alarms < FEW_ALARMS;
@@ -70,18 +70,18 @@ export function listWords(names: readonly string[], word = "and"): string {
   return names.length < 2 ? (names[0] ?? "") : `${names.slice(0, -1).join(", ")} ${word} ${names.at(-1)}`;
 }
 
-/** "6.8 years"; of a battery that outlives its charge's use, that its age ends it. */
+/** The median of the primary metric: "6.8 years", marked if capped by shelf life. */
 export function costWords({ cost, isAtShelfLife }: Summary, gauge: Gauge): string {
   if (cost === undefined) return "not known";
   return `${gauge.show(cost.median)}${gauge.kind === "life" && isAtShelfLife ? " (shelf life)" : ""}`;
 }
 
-/** That lives are cut off there, where any is. */
+/** A note that lifetimes are capped by shelf life; "" if none is. */
 export function shelfLifeWords(arms: readonly Summary[]): string {
   return arms.some(({ isAtShelfLife }) => isAtShelfLife) ? "No battery lasts longer than its shelf life." : "";
 }
 
-/** Which bars of a picture are better, as a sentence. */
+/** A note on whether longer or shorter bars are better. */
 export function longerWords({ kind }: Gauge): string {
   if (kind === "speed") return "Longer bars are better.";
   return kind === "life" ? "Longer bars are better: the time to the first node death." : "Shorter bars are better.";
@@ -94,7 +94,7 @@ export function missedShortly(missed: Missed | undefined): string {
   return missed.missed === missed.events ? "all missed" : `${missedWords(missed)} missed`;
 }
 
-/** With a capital first letter, as a sentence begins. */
+/** Capitalises the first letter. */
 export function capital(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -1,4 +1,4 @@
-/** The font that comes with the program, so that pictures are the same on every machine. */
+/** The bundled font, which makes pictures identical on every machine. */
 import { createRequire } from "node:module";
 
 const { resolve } = createRequire(import.meta.url);

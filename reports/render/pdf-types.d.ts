@@ -1,4 +1,4 @@
-/** The parts of two libraries without types that `pdf.ts` uses. */
+/** Type declarations for the untyped libraries that `pdf.ts` uses. */
 declare module "pdfkit" {
   import { Readable } from "node:stream";
   export default class PdfDocument extends Readable {

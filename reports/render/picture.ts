@@ -1,11 +1,11 @@
-/** Charts as pictures in pages that run no scripts. */
+/** Charts as embedded images, for pages without scripts. */
 import type { Chart, Theme } from "../charts/chart.ts";
 import { type Html, html } from "../page/html.ts";
 import { renderSvg } from "./svg.ts";
 
 /**
- * Of a chart's pictures, the one for the reader's screen and theme is shown. Paper takes the broad and light one: browsers print the
- * source of a `<picture>` that the screen had, which is why there is none.
+ * Shows the image that matches the screen width and theme; print uses the wide, light one. `<picture>` is avoided because browsers print
+ * the source that was chosen for the screen.
  */
 export const PICTURE_STYLE = `
 .picture{margin:0 0 1.2rem;overflow-x:auto}
@@ -16,8 +16,8 @@ export const PICTURE_STYLE = `
 `;
 
 /**
- * A chart's pictures, of which {@link PICTURE_STYLE} shows one.
- * @param phone the same chart as wide as phones are, so that its text can be read there
+ * Renders all variants of a chart, of which {@link PICTURE_STYLE} shows one.
+ * @param phone a narrow variant of the chart, legible on phones
  */
 export async function pictureOf(chart: Chart, phone: Chart): Promise<Html> {
   return html`<div class="picture"><div class="broad">${await themed(chart)}</div><div class="narrow">${await themed(phone)}</div></div>`;

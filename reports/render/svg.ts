@@ -1,20 +1,23 @@
-/** Charts as SVG, without a browser. */
+/** Renders charts as SVG without a browser. */
 import { parse, type Spec, View } from "vega";
 import { expressionInterpreter } from "vega-interpreter";
 import { compile, type TopLevelSpec } from "vega-lite";
 import type { Chart, Theme } from "../charts/chart.ts";
 import { compilePicture, type Listener, loggerOf, widthOf } from "../charts/compile.ts";
 
-/** Control characters, which XML 1.0 (§2.2) has no place for; names may hold them. */
+/** Characters that XML 1.0 (§2.2) forbids; names may contain them. */
 const NOT_IN_XML = /[^\P{Cc}\t\n\r]|[\ufffe\uffff]/gu;
 
-/** A chart as SVG with its title, the same text for the same chart. @param listener is told what the libraries warn of */
+/**
+ * Renders a chart with its title as deterministic SVG.
+ * @param listener receives the libraries' warnings
+ */
 export async function renderSvg(chart: Chart, theme: Theme, listener?: Listener): Promise<string> {
   const spec = compilePicture(chart, theme, chart.width ?? widthOf(chart.isWide), listener);
   return await svgOf(spec, `${chart.id}-${theme}`, listener);
 }
 
-/** A Vega-Lite specification that has its own size and style, as SVG. */
+/** Renders a Vega-Lite specification that sets its own size and style. */
 export async function renderSpec(spec: TopLevelSpec, listener?: Listener): Promise<string> {
   return await svgOf(compile(spec, { logger: loggerOf(NO_WINDOW, listener) }).spec, "figure", listener);
 }
@@ -33,10 +36,7 @@ async function svgOf(spec: Spec, idPrefix: string, listener?: Listener): Promise
   }
 }
 
-/**
- * The names that clips and gradients have in the SVG, counted from 1 in each picture and set apart from those of others:
- * the library counts on from picture to picture, and a page may hold several.
- */
+/** Renumbers clip and gradient IDs from 1, with a prefix. Vega's counter continues across pictures, and a page may contain several. */
 function renumbered(svg: string, prefix: string): string {
   const ids = new Map(
     [...svg.matchAll(/<(?:clipPath|linearGradient|radialGradient|pattern) id="([^"]+)"/g)].map((match, i) => [
@@ -50,5 +50,5 @@ function renumbered(svg: string, prefix: string): string {
   });
 }
 
-/** What interaction listens to is missing without a browser, which is no news. */
+/** Expected warning outside a browser. */
 const NO_WINDOW = "Can not resolve event source: window";

@@ -1,4 +1,4 @@
-/** A recommendation for the page of a study: plain data, which is kept beside the results that it rests on. */
+/** A recommendation for a study's page, as plain data that is stored beside the results. */
 
 import type { FaultsTold } from "../../src/experiment/common-faults/told.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
@@ -11,40 +11,40 @@ export interface StudyAdvice {
   readonly headline: string;
   /** The questions with their answers, in the order shown. */
   readonly asked?: readonly Answered[];
-  /** How sure it is, and what else is known, each a sentence. */
+  /** Supporting sentences. */
   readonly sentences: readonly string[];
-  /** How far it holds, each a sentence. */
+  /** Sentences on the method and its limits. */
   readonly confidence: readonly string[];
   /** Each protocol at its best setting, the best first. */
   readonly arms: readonly AdvisedArm[];
-  /** What is claimed, as data; older ones have none. */
+  /** The claims as data; absent in older files. */
   readonly answer?: Answer;
-  /** What became of the log's alarms with the protocol that is named first. */
+  /** The outcome of each logged alarm with the first protocol. */
   readonly alarms?: readonly LoggedAlarm[];
   /** The effect of common faults; left out where none was simulated. */
   readonly broken?: FaultsTold;
 }
 
-/** What a page without a comparison table begins with. */
+/** The opening of a page that has no comparison table. */
 export type StudyAnswer = Pick<StudyAdvice, "headline" | "sentences" | "asked">;
 
 /** A question, and its answer in a sentence or two. */
 export interface Answered {
   readonly question: string;
   readonly answer: string;
-  /** What the answer ends with, one thing a line. */
+  /** A list that follows the answer. */
   readonly lines?: readonly string[];
 }
 
 export interface AdvisedArm {
   readonly id: string;
-  /** What was chosen, in words. */
+  /** The tuned parameters as text. */
   readonly settings: string;
   /** The number of seeds that it was simulated with. */
   readonly worlds: number;
 }
 
-/** The part of a study that a recommendation is about; `undefined` where the study has other results by now. */
+/** Restricts a study to the arms of a recommendation; `undefined` if the results have changed since. */
 export function advisedPart(study: Study, { arms, asked }: StudyAdvice): Study | undefined {
   const found = arms.flatMap(({ id, worlds }) => {
     const arm = study.arms.find((one) => one.id === id);
@@ -57,7 +57,7 @@ export function advisedPart(study: Study, { arms, asked }: StudyAdvice): Study |
   return { ...study, arms: found, seeds: study.seeds.slice(0, last + 1), ...(isReported && { failures: [] }) };
 }
 
-/** The only site of such a part, with its protocols in the order of the recommendation. */
+/** Sorts a group's protocols in the order of the recommendation. */
 export function advisedSite(site: Site, { arms }: StudyAdvice): Site {
   const placeOf = ({ arm }: Summary) => arms.findIndex(({ id }) => id === arm.id);
   const sorted = site.arms

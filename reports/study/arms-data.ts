@@ -1,4 +1,4 @@
-/** The data behind the pictures: one row for each protocol and choice of settings. */
+/** The CSV table behind a study's charts: one row for each arm. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { lifeYears } from "../../src/verdict/need.ts";
 import { type Spread, spreadOf } from "../../src/verdict/spread.ts";
@@ -8,7 +8,7 @@ import type { Site } from "./sites.ts";
 
 export const SETTINGS_FILE = "settings.csv";
 
-/** Spreads as columns: the middle value, and the ends of the middle half. */
+/** Metrics that get columns for the median and the quartiles. */
 const SPREADS = [
   ["lifeYears", ({ arm }) => spreadOf(arm.worlds.flatMap((world) => (world && lifeYears(world)) ?? []))],
   ["missedShare", ({ missed }) => missed?.spread],
@@ -54,7 +54,7 @@ export function armsData(study: Study, sites: readonly Site[]): CsvTable {
   };
 }
 
-/** Enough for a summary; results of single worlds have all digits. */
+/** Enough for a summary; per-run results keep all digits. */
 const DIGITS = 6;
 
 function digits(value: number | undefined): number | undefined {

@@ -1,4 +1,4 @@
-/** Where nothing was missed, or nothing is known of it: what each protocol costs at its best setting, as bars. */
+/** Bar chart of each protocol's primary metric at its best setting, drawn only if no alarm is known to be missed. */
 import type { Chart } from "../charts/chart.ts";
 import { tips } from "../charts/parts.ts";
 import { sentences } from "../charts/prose.ts";

@@ -1,9 +1,8 @@
-/** Tables as CSV (RFC 4180) that spreadsheets and programs read alike. */
+/** Writes tables as CSV (RFC 4180). */
 
-/** `null`, `undefined` and NaN are empty cells; what has no end is "inf", as pandas and DuckDB read it. */
+/** `null`, `undefined` and NaN become empty cells; infinity becomes "inf", which pandas and DuckDB read. */
 export type Cell = string | number | boolean | null | undefined;
 
-/** A table: names of columns, then rows of as many cells. */
 export interface CsvTable {
   readonly columns: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
@@ -16,7 +15,7 @@ export function csvOf({ columns, rows }: CsvTable): string {
 /** Text that spreadsheets would take for a formula. */
 const FORMULA = /^\s*[=+\-@\t\r]/;
 
-/** A cell as a line has it. */
+/** Formats and quotes one cell. */
 export function cellText(cell: Cell): string {
   if (cell === null || cell === undefined) return "";
   if (Number.isFinite(cell)) return String(cell);
@@ -26,7 +25,7 @@ export function cellText(cell: Cell): string {
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
-/** A table with a row for each item, and a column for each entry of `cellsOf`, whose names are no numbers. */
+/** Builds a table with a row for each item and a column for each entry of `cellsOf`, whose keys must not be numeric. */
 export function csvTable<Item>(
   items: readonly Item[],
   cellsOf: { readonly [column: string]: (item: Item) => Cell },

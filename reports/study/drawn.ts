@@ -1,22 +1,21 @@
-/** The protocols and factor combinations that the bar chart has room for. */
 import { listParam } from "../charts/parts.ts";
 import { count } from "../number.ts";
 import type { Summary } from "../protocols/summary.ts";
 import { listWords } from "../protocols/words.ts";
 import type { Site } from "./sites.ts";
 
-/** So many protocols fit beside the picture with a label each. */
+/** Most protocols that fit in the chart with a label each. */
 export const PROTOCOLS_MAX = 12;
-/** So many circumstances can be chosen from a list. */
+/** Most factor combinations in the drop-down list. */
 const SITES_MAX = 100;
 
-/** A site, and what is drawn of it. */
+/** A factor combination and the arms drawn for it. */
 export interface DrawnSite {
   readonly site: Site;
   readonly best: readonly Summary[];
 }
 
-/** What is drawn of each site, and what is not, as sentences. */
+/** Selects the groups and arms that fit in the chart, with notes on what was left out. */
 export function drawnOf(sites: readonly Site[]): {
   readonly drawn: readonly DrawnSite[];
   readonly leftOut: readonly string[];
@@ -36,12 +35,12 @@ export function drawnOf(sites: readonly Site[]): {
   return { drawn, leftOut: leftOut.filter((sentence) => sentence !== "") };
 }
 
-/** The list from which a reader chooses the circumstances that a picture shows; the page puts it below the picture. */
+/** The drop-down list of factor combinations, which the page puts below the chart. */
 export function siteParam(sites: readonly string[]): readonly object[] {
   return sites.length < 2 ? [] : [listParam("site", "Factors", sites)];
 }
 
-/** The title of a picture of its own, which has no list: it says which circumstances it shows. */
+/** The title of a standalone chart, which has no drop-down list: the subtitle names its factors. */
 export function pictureTitle(title: string, shown: string): { readonly title: object } {
   return { title: { text: title, ...(shown === "" ? {} : { subtitle: `With ${shown}` }) } };
 }

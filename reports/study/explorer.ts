@@ -1,4 +1,4 @@
-/** The explorer of a sweep's page: its data and markup. reports/page/client/explorer.mjs draws it. */
+/** Data types and markup of the interactive explorer on a sweep's page. reports/page/client/explorer.mjs draws it. */
 import { compile, type TopLevelSpec } from "vega-lite";
 import { loggerOf } from "../charts/compile.ts";
 import { MARKS } from "../figure/spec.ts";

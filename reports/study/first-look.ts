@@ -1,4 +1,3 @@
-/** Which protocol leads while a study is still being simulated. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { comparable } from "../../src/verdict/comparable.ts";
 import { sideOf } from "../../src/verdict/contest.ts";
@@ -9,8 +8,8 @@ import { armNames } from "../protocols/arm-names.ts";
 import { comparisonWords } from "../verdict/compared.ts";
 
 /**
- * "Resonance uses 0.880 times the energy of MQTT"; over several combinations "Resonance leads in 7 of 12".
- * `undefined` before a seed is complete.
+ * The leading protocol while a study is running: "Resonance uses 0.880 times the energy of MQTT", or "Resonance leads in 7 of 12"
+ * combinations. `undefined` before a seed is complete.
  */
 export function leaderOf(study: Study): string | undefined {
   const leads = leadsIn(study);

@@ -1,4 +1,4 @@
-/** The map of a study: who needs less where, hatched where that is not certain. */
+/** Charts of a study's result by factor: a map of the best protocol (two or more factors), or a ratio line (one factor). */
 import { isSettled } from "../../src/verdict/verdict.ts";
 import type { Chart } from "../charts/chart.ts";
 import { KIND_COLOUR, legendOf, listParam, specOf, tips } from "../charts/parts.ts";
@@ -12,17 +12,17 @@ import type { Place, Places } from "./where.ts";
 
 const TITLE = "Best protocol by factor combination";
 
-/** px of a row, where there are few and where there are many. */
+/** Row heights in px, for few and for many rows. */
 const ROW = 40;
 const LOW_ROW = 20;
 const FEW_ROWS = 12;
-/** px of a column that has room for a number. */
+/** Narrowest column that fits a number, px. */
 const COLUMN_MIN = 50;
 
-/** Room between cells, as a part of them. */
+/** Padding between cells, as a fraction of their size. */
 const GAPS = { paddingInner: 0.03, paddingOuter: 0 };
 
-/** Stripes from corner to corner of a cell, steep enough in wide cells and in narrow ones. */
+/** Diagonal stripes that mark an uncertain result, steep enough for both wide and narrow cells. */
 const STRIPES = 14;
 const STRIPE = "rgba(128,128,128,0.35)";
 const GAP = "rgba(128,128,128,0)";
@@ -38,7 +38,7 @@ const HATCHING = {
   }).flat(),
 };
 
-/** The map, with lists to choose two axes from where there are more; `undefined` for fewer than two. */
+/** The map, with drop-down lists for the axes if there are more than two; `undefined` for fewer than two. */
 export function mapChart({ axes, places }: Places): Chart | undefined {
   if (axes.length < 2 || places.length === 0) return undefined;
   const hasMore = axes.length > 2;
@@ -102,7 +102,7 @@ export function mapChart({ axes, places }: Places): Chart | undefined {
   };
 }
 
-/** Which axes are drawn: the two there are, or a choice, with a value of each that is not drawn. */
+/** Vega parameters that select the two axes drawn, and a value for each other axis. */
 function axisParams(axes: readonly NamedAxis[]): readonly object[] {
   if (axes.length === 2)
     return [
@@ -134,7 +134,7 @@ function cellOf({ finding, leader, quotient }: Place) {
   };
 }
 
-/** Names of the kinds that lead anywhere: the scale's domain has but their colours. */
+/** Legend of the kinds that lead anywhere; the scale's domain has only their colour indices. */
 function leaderLegend(places: readonly Place[]): object {
   const names = new Map(
     places.flatMap(({ leader }) => (leader ? [[kindColour(leader.kind), kindName(leader.kind)]] : [])),

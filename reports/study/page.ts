@@ -1,4 +1,4 @@
-/** The page of a study, and the files beside it: the comparison, the explorer, further charts and the assumptions. */
+/** Renders a study's HTML page (comparison, explorer, charts, assumptions) and the files beside it. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { ERROR_MAX } from "../../src/verdict/verdict.ts";
 import { answerDetailsHtml, answerHtml } from "../answer/html.ts";
@@ -30,10 +30,14 @@ import { explorerSection } from "./explorer.ts";
 import { FLIP_FILE, flipSection } from "./flip/section.ts";
 import { factsOf, type StudyView } from "./view.ts";
 
-/** So many rows of settings a page has; the data has all. */
+/** Most rows in the settings table; the CSV file has all. */
 const ROWS_MAX = 200;
 
-/** The whole page, UTF-8. @param pictures of the view's charts @param simulator or why there is none */
+/**
+ * Renders the whole page.
+ * @param pictures the view's rendered charts
+ * @param simulator the embedded simulator, or the reason for its absence
+ */
 export function renderStudyPage(
   view: StudyView,
   pictures: readonly PageChart[],
@@ -95,7 +99,7 @@ function bestSection(view: StudyView): Html {
   const [site] = view.sites;
   if (site === undefined || site.best.length === 0) return html`<p>No run of this study has a result yet.</p>`;
   const where = site.label === "" ? "" : ` With ${site.label}.`;
-  // Answers to several questions name no best.
+  // A page that answers several questions has no ranking.
   const isAsked = view.answer.asked !== undefined;
   const values = view.study.seeds.length === 1 ? "" : "Medians over the seeds";
   const order = isAsked ? "" : `${values === "" ? "The" : ", the"} best first`;
@@ -157,7 +161,7 @@ ${assumptions.length === 0 ? "" : html`<details><summary>Assumptions (${count(as
 </section>`;
 }
 
-/** So many sentences of a list a page has. */
+/** Most sentences shown per list. */
 const SENTENCES_MAX = 50;
 
 function sentenceList(list: readonly string[]): Html {
@@ -166,7 +170,7 @@ function sentenceList(list: readonly string[]): Html {
   return html`<ul>${items}${left > 0 ? html`<li>… and ${count(left)} more.</li>` : ""}</ul>`;
 }
 
-/** So many seeds are named. */
+/** Most seeds listed. */
 const SEEDS_MAX = 20;
 
 function repeatSection({ command, code, seeds }: Study): Html {
@@ -178,7 +182,10 @@ function repeatSection({ command, code, seeds }: Study): Html {
 </section>`;
 }
 
-/** The same of a study that is prepared already. @param simulator for the page, or why it has none */
+/**
+ * Renders the page, charts and CSV files, keyed by path.
+ * @param simulator the embedded simulator, or the reason for its absence
+ */
 export async function filesOf(
   view: StudyView,
   simulator?: PageSimulator | string,

@@ -1,4 +1,3 @@
-/** One swept circumstance: how what two protocols need compares along it, with its band. */
 
 import { MARGIN } from "../../src/verdict/need.ts";
 import type { Chart } from "../charts/chart.ts";
@@ -7,11 +6,11 @@ import { INK, SOFT_INK } from "../charts/theme.ts";
 import { rounded } from "../charts/values.ts";
 import type { Place, Places } from "./where.ts";
 
-/** px. */
+/** Height of the ratio chart, px. */
 const HEIGHT = 260;
-/** Quotients that an axis may have numbers at. */
+/** Candidate ticks of the ratio axis. */
 const TICKS = [0.1, 0.2, 0.33, 0.5, 0.67, 0.8, 0.9, 1, 1.1, 1.25, 1.5, 2, 3, 5, 10];
-/** The axis goes at least so far on either side. */
+/** The axis extends at least this factor on either side of 1. */
 const REACH_MIN = 1.1;
 
 /** Room beyond the last value. */
@@ -26,7 +25,7 @@ const NOUNS: { readonly [kind in Places["kind"]]: string } = {
   batteries: "battery replacement rate",
 };
 
-/** The line; `undefined` unless there is exactly one axis and something was compared. */
+/** The ratio of two protocols along one factor; `undefined` unless there is exactly one axis and a comparison. */
 export function ratioChart({ kind, axes, places }: Places): Chart | undefined {
   const [axis] = axes;
   const pair = places
@@ -99,7 +98,7 @@ export function ratioChart({ kind, axes, places }: Places): Chart | undefined {
   };
 }
 
-/** The quotient at one step, always of the same side by the other. */
+/** The ratio at one step, always with `first` as the numerator. */
 function rowOf({ finding, steps, quotient }: Place, step: string, first: string) {
   const { comparison, rivals, ratios } = finding;
   if (quotient === undefined || comparison === undefined) return [];

@@ -1,4 +1,4 @@
-/** Swept settings in words: "threshold 0.1", "listening interval 125 ms". */
+/** Display names of swept settings: "threshold 0.1", "listening interval 125 ms". */
 import type { Parameters, Study, SweptAxis, Written } from "../../src/experiment/sweep/study.ts";
 import { printable } from "../text.ts";
 
@@ -10,7 +10,7 @@ const COMMON: ReadonlyMap<string, string> = new Map([
   ["radio.listening.pollInterval", "polling interval"],
 ]);
 
-/** A swept axis in words. */
+/** A swept axis with its display text. */
 export interface NamedAxis {
   /** "sampling interval". */
   readonly title: string;
@@ -18,7 +18,7 @@ export interface NamedAxis {
   readonly steps: readonly string[];
 }
 
-/** Says settings in the shortest words that no other swept setting shares. */
+/** Names each setting by the shortest suffix of its path that is unique in the sweep. */
 export class SettingWords {
   readonly #words: ReadonlyMap<string, string>;
 
@@ -52,19 +52,19 @@ export class SettingWords {
   }
 }
 
-/** A value as a scenario would say it; `null` leaves a setting out. */
+/** Formats a value as in a scenario file; `null` means that the setting is omitted. */
 export function writtenWords(value: Written): string {
   return value === null ? "left out" : printable(String(value));
 }
 
-/** Words of a path, from which a protocol's own name is left out: its settings stand beside that name. */
+/** Splits a path into words, without the protocol's name, which is shown separately. */
 function partsOf(path: string): readonly string[] {
   const parts = path.split(".");
   const own = parts[0] === "protocols" && parts.length > 2 ? parts.slice(2) : parts;
   return own.map((part) => printable(part.replace(/(?<=[a-z])(?=[A-Z])/g, " ").toLowerCase()));
 }
 
-/** Endings of so many parts say what is meant: "listening interval" rather than "interval". */
+/** Fewest path parts in a name: "listening interval" rather than "interval". */
 const PARTS_AT_LEAST = 2;
 
 function shortest(own: readonly string[], all: readonly (readonly string[])[]): string {

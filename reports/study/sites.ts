@@ -1,4 +1,4 @@
-/** Arms are compared where their circumstances agree: each set of them is one site. */
+/** The arms that share one combination of factor values, and are ranked against each other. */
 import type { Arm, Parameters, Study } from "../../src/experiment/sweep/study.ts";
 import { lifeRange } from "../../src/verdict/answer.ts";
 import { AS_LITTLE } from "../../src/verdict/choice.ts";
@@ -14,19 +14,19 @@ import { type Summary, summariesOf } from "../protocols/summary.ts";
 import { SettingWords } from "./settings.ts";
 
 export interface Site {
-  /** In words, unique in the study; "" where circumstances were not varied. */
+  /** Unique in the study; "" if no factor was varied. */
   readonly label: string;
   readonly circumstances: Parameters;
   readonly finding: Finding;
   /** In the order of the study. */
   readonly arms: readonly Summary[];
-  /** Of each protocol that has results, the arm with its best setting; of a single protocol all settings. The best of all first. */
+  /** The best arm of each protocol with results (all arms if there is one protocol), best first. */
   readonly best: readonly Summary[];
-  /** Those of `best` that do not do the work, and why. */
+  /** The arms of `best` that miss the reliability target, with the reason. */
   readonly unable: ReadonlyMap<Summary, Unable>;
 }
 
-/** The sites of a study, in the order in which they are first met: that of the verdict. */
+/** Groups and ranks a study's arms by factor combination, in the order of `verdict.circumstances`. */
 export function sitesOf(study: Study, verdict: Verdict, gauge: Gauge): readonly Site[] {
   const words = new SettingWords(study);
   const all = new Map(summariesOf(study, gauge, words).map((one) => [one.arm, one]));
@@ -50,14 +50,14 @@ export function sitesOf(study: Study, verdict: Verdict, gauge: Gauge): readonly 
   });
 }
 
-/** What is claimed of its battery life, where that is compared. */
+/** Adds the lifetime interval, if lifetime is the primary metric. */
 function withRange(one: Summary, { kind }: Verdict, { judging }: Finding): Summary {
   return kind === "firstBattery" ? { ...one, range: lifeRange(one.arm, judging) } : one;
 }
 
 /**
- * @param arms in their order
- * @param standIn the best setting of a protocol that the verdict did not look at
+ * @param arms in ranked order
+ * @param bestSetting picks the best setting of a protocol that the sequential test did not compare
  */
 function bestOf(arms: Study["arms"], { rivals, third }: Finding, standIn: (own: Study["arms"]) => Arm): Study["arms"] {
   if (new Set(arms.map(({ protocol }) => protocol)).size === 1) return arms;
@@ -67,7 +67,9 @@ function bestOf(arms: Study["arms"], { rivals, third }: Finding, standIn: (own: 
   return arms.filter((arm) => best.has(arm));
 }
 
-/** As the verdict chooses: of the settings that do the work and need about as little as the best, the one that misses least. */
+/**
+ * The sequential test's rule: of the settings that meet the target and cost about as little as the best, the one that misses fewest alarms.
+ */
 function standIn(own: Study["arms"], able: readonly Arm[], kind: Kind): Arm {
   const [first] = own as [Arm];
   if (!able.includes(first)) return first;

@@ -1,4 +1,4 @@
-/** A study, prepared for its page: summaries, sites, charts and the data behind them. */
+/** The view model of a study's page: summaries, factor groups, charts and their data. */
 import type { FaultsTold } from "../../src/experiment/common-faults/told.ts";
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { comparable } from "../../src/verdict/comparable.ts";
@@ -33,32 +33,35 @@ import { placesData, placesOf } from "./where.ts";
 export interface StudyView {
   readonly study: Study;
   readonly answer: StudyAnswer;
-  /** What the page begins with; left out where it presents advice instead. */
+  /** The page's opening; absent if it presents advice instead. */
   readonly comparison?: Answer;
   /** Figures of any metric against any parameter; left out where there are no results. */
   readonly explorer?: Explorer | undefined;
   /** A row for each protocol and setting. */
   readonly settings: CsvTable;
-  /** How far the verdict holds, each a sentence. */
+  /** Sentences on the method and its limits. */
   readonly confidence: readonly string[];
   readonly gauge: Gauge;
   readonly sites: readonly Site[];
-  /** In the order in which they are read. */
+  /** In page order. */
   readonly charts: readonly StudyChart[];
-  /** What each difference between protocols saves. */
+  /** The saving from each difference between protocols. */
   readonly savings: readonly Saving[];
-  /** When silence pays, where the study asks that. */
+  /** The gain from report by exception, if the study measures it. */
   readonly silence: SilenceView | undefined;
-  /** What became of what the scenario expects, and a sentence on each. */
+  /** The outcomes of the scenario's expectations, and a sentence on each. */
   readonly expectations: readonly StudyExpectation[];
   readonly expected: readonly string[];
-  /** What would turn the verdict, where that was asked for. */
+  /** The sensitivity analysis, if requested. */
   readonly flip: FlipView | undefined;
-  /** What happens if something breaks, where that was tried. */
+  /** The effects of injected faults, if simulated. */
   readonly broken: FaultsTold | undefined;
 }
 
-/** @param advice a recommendation, which is then the answer; the study has to be the part that it is about */
+/**
+ * Builds the view model.
+ * @param advice a recommendation to present as the answer; the study must be restricted to its arms
+ */
 export function viewOf(whole: Study, verdict: Verdict, advice?: StudyAdvice): StudyView {
   const study = comparable(whole);
   const gauge = gaugeOf(study);
@@ -101,7 +104,7 @@ export function viewOf(whole: Study, verdict: Verdict, advice?: StudyAdvice): St
   };
 }
 
-/** Seeds, size, length and version of a study; what was varied is left out, and so is the single seed of language models. */
+/** Seeds, size, duration and version of a study. Omits swept values, and the single seed of language models. */
 export function factsOf({ seeds, nodes, durationS, warmupS, version, axes, arms }: Study): readonly string[] {
   const isVaried = (what: RegExp) =>
     axes.some(({ paths, steps }) => steps.length > 1 && paths.some((path) => what.test(path)));

@@ -1,4 +1,3 @@
-/** Who needs less under which circumstances: the verdicts of all sites, placed on the axes of the sweep. */
 import type { Study, SweptAxis } from "../../src/experiment/sweep/study.ts";
 import type { Finding } from "../../src/verdict/finding.ts";
 import { isSettled, type Verdict } from "../../src/verdict/verdict.ts";
@@ -6,26 +5,26 @@ import { type NamedProtocol, namedProtocols } from "../protocols/names.ts";
 import type { CsvTable } from "./csv.ts";
 import type { NamedAxis, SettingWords } from "./settings.ts";
 
-/** What was found at one place. */
+/** The result at one combination of factors. */
 export interface Place {
   readonly finding: Finding;
   /** Its step on each axis. */
   readonly steps: readonly number[];
-  /** Who leads: for good where that is settled. `undefined` where nothing can be compared. */
+  /** The leading protocol so far; `undefined` if nothing can be compared. */
   readonly leader: NamedProtocol | undefined;
-  /** Need of the leader ÷ need of its rival. */
+  /** The leader's cost ÷ that of the runner-up. */
   readonly quotient: number | undefined;
 }
 
-/** All places of a study that sweeps circumstances. */
+/** The results at all combinations of factors. */
 export interface Places {
-  /** What is compared. */
+  /** The metric compared. */
   readonly kind: Verdict["kind"];
   readonly axes: readonly NamedAxis[];
   readonly places: readonly Place[];
 }
 
-/** The places, on the axes that have more than one step. */
+/** Places the results on the factor axes that have more than one step. */
 export function placesOf(study: Study, verdict: Verdict, words: SettingWords): Places {
   const swept = study.axes.filter(({ isChoice, steps }) => !isChoice && steps.length > 1);
   const names = namedProtocols(study.arms);
@@ -51,7 +50,7 @@ function stepAt({ paths, steps }: SweptAxis, { circumstances }: Finding): number
   return steps.findIndex((values) => values.every((value, i) => Object.is(circumstances[paths[i]!], value)));
 }
 
-/** The data behind the map and the line. */
+/** The data behind the map and the ratio line. */
 export function placesData(study: Study, { places }: Places): CsvTable {
   const paths = study.axes.filter(({ isChoice }) => !isChoice).flatMap((axis) => axis.paths);
   return {

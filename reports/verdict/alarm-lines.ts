@@ -1,13 +1,14 @@
-/** What became of a log's alarms, each in a line: the missed ones first, then the slowest. */
+/** Formats the outcome of each logged alarm as a line: missed ones first, then the slowest. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import type { LoggedAlarm } from "../../src/verdict/alarms.ts";
 import { count, duration } from "../number.ts";
 import { STALE_S } from "../protocols/sentences.ts";
 
 /**
- * @param most lines, with the one that counts the others
- * @param clock that of the log; without one, times are UTC and say so
- * @param protocol with which that was so, where several are told side by side
+ * Returns the lines.
+ * @param most line limit, including the line that counts the rest
+ * @param clock the log's UTC offsets; without it, times are marked UTC
+ * @param protocol named in each line, if several are listed
  */
 export function alarmLines(
   alarms: readonly LoggedAlarm[],
@@ -54,10 +55,10 @@ function toldS(seconds: number): number {
   return Math.max(1, Math.ceil(seconds / step) * step);
 }
 
-/** No log of instants is older than this, ms: what is less counts from its beginning. */
+/** Earlier timestamps are taken as relative to the start of the log. */
 const FIRST_MS = Date.UTC(1975);
 
-/** By the log's own clock: "2026-06-06 02:10". */
+/** In the log's local time: "2026-06-06 02:10". */
 function whenWords(startMs: number, clock: Study["clock"]): string {
   if (startMs < FIRST_MS) return `after ${longWords(startMs / 1000)}`;
   const offsetMs = clock?.findLast(({ fromMs }) => (fromMs ?? Number.NEGATIVE_INFINITY) <= startMs)?.offsetMs ?? 0;

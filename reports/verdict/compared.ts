@@ -1,10 +1,10 @@
-/** The one way in which sentences state a ratio between two protocols. */
+/** Formats the ratio between two protocols, with the same wording everywhere. */
 import { type Comparison, quotientsOf } from "../../src/experiment/statistics/comparison.ts";
 import { type Kind, MARGIN } from "../../src/verdict/need.ts";
 import type { Measured } from "../answer/answer.ts";
 import { digitsOf, significant } from "../answer/cells.ts";
 
-/** The words of a compared quantity: "A has 2 times the network lifetime of B", "A has the longest lifetime". */
+/** The wording for a compared quantity: "A has 2 times the network lifetime of B", "A has the longest lifetime". */
 export interface QuantityWords {
   readonly verb: "has" | "uses" | "sends";
   readonly noun: string;
@@ -34,7 +34,7 @@ export function ratioWords(subject: string, baseline: string, ratio: Measured, {
 /** A comparison of the sequential test, whose interval may still be unbounded. */
 export type CostComparison = Pick<Comparison, "mean"> & Partial<Pick<Comparison, "interval">>;
 
-/** The ratio of the quantity that readers know, from the logarithm of the ratio of costs. */
+/** Converts a log cost ratio to the ratio of the displayed quantity. */
 export function quantityRatio({ mean, interval }: CostComparison, kind: Kind): Measured {
   const sign = QUANTITIES[kind].isMoreBetter ? -1 : 1;
   const value = Math.exp(sign * mean);
@@ -42,7 +42,7 @@ export function quantityRatio({ mean, interval }: CostComparison, kind: Kind): M
   return { value, ...quotientsOf(sign === 1 ? interval : { low: -interval.high, high: -interval.low }) };
 }
 
-/** {@link ratioWords} for a comparison of the sequential test. */
+/** {@link ratioSentence} for a comparison of the sequential test. */
 export function comparisonWords(subject: string, baseline: string, comparison: CostComparison, kind: Kind): string {
   return ratioWords(subject, baseline, quantityRatio(comparison, kind), QUANTITIES[kind]);
 }

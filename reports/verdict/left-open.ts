@@ -1,4 +1,3 @@
-/** The assumptions behind lifetimes that a scenario leaves open. */
 import type { LeftOpen } from "../../src/experiment/sweep/study.ts";
 import type { Summary } from "../protocols/summary.ts";
 import { listWords } from "../protocols/words.ts";
@@ -17,13 +16,13 @@ const ASSUMED: { readonly [open in LeftOpen]: string } = {
   awake: "processors sleep as soon as their work is done",
 };
 
-/** What lifetimes assume, in a sentence; `undefined` where the scenario says it all. */
+/** A sentence on what lifetimes assume; `undefined` if the scenario leaves nothing open. */
 export function lifeAssumptions(leavesOpen: readonly LeftOpen[]): string | undefined {
   if (leavesOpen.length === 0) return undefined;
   return `Lifetimes assume that ${listWords(leavesOpen.map((open) => ASSUMED[open]))}.`;
 }
 
-/** "worst case to nominal, depending on the cell": what a range of lifetimes is; `undefined` where none has a worst case. */
+/** Labels a range of lifetimes: "worst case to nominal, depending on the cell"; `undefined` if none has a worst case. */
 export function worstCaseWords(shown: readonly Summary[], leavesOpen: readonly LeftOpen[] = []): string | undefined {
   if (shown.every(({ worstYears }) => worstYears === undefined)) return undefined;
   return `worst case to nominal, depending on ${listWords(leavesOpen.map((open) => DECIDES[open]))}`;

@@ -13,7 +13,7 @@ export interface RunAnswer {
   readonly gauge: Gauge;
 }
 
-/** Ranks the protocols of a run. @param result of one protocol or more */
+/** Ranks the protocols of a run, which must have at least one. */
 export function runAnswerOf(result: RunResult): RunAnswer {
   const study = studyOfRun(result);
   const gauge = gaugeOf(study);

@@ -1,4 +1,3 @@
-/** The effect of each single difference between protocols, as a sentence. */
 import type { Study } from "../../src/experiment/sweep/study.ts";
 import { kindOf } from "../../src/verdict/need.ts";
 import type { Attributed, Part } from "../../src/verdict/savings.ts";
@@ -14,7 +13,7 @@ const TITLES: { readonly [part in Part]: string } = {
   route: "Routing",
 };
 
-/** One difference, as data and as a sentence. */
+/** The effect of one difference between protocols, as data and as a sentence. */
 export interface Saving extends Pick<Attributed, "part" | "comparison" | "missedMore"> {
   readonly sentence: string;
   /** Ids of the two arms. */

@@ -1,4 +1,4 @@
-/** The result of the sequential test with its sentences, as `sweep --json` and `--full` print it. */
+/** Describes the result of the sequential test in sentences, as `sweep --json` and `--full` print it. */
 import { meanOf } from "../../src/experiment/statistics/averages.ts";
 import { FAR_WORLDS } from "../../src/experiment/statistics/far-more.ts";
 import { partOutliers, unseenShare } from "../../src/experiment/statistics/outliers.ts";
@@ -87,7 +87,7 @@ function failureWords({ failure, arm }: Rival): string {
   return `misses ${percentOf(share)} of the ${eventsOf(arm.kind)} (${limit})`;
 }
 
-/** Outliers and busy hours are mentioned where they move the logarithm of the ratio by this much. Own choice. */
+/** Outliers and busy hours are mentioned if they move the log ratio by this much. Our choice. */
 const NOTABLE = 0.2 * MARGIN;
 
 /** What the ratio hides: a better third protocol, outliers, busy hours, and congestion in a minority of the seeds. */

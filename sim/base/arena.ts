@@ -1,16 +1,16 @@
 /**
- * Room for many short byte strings (frames, segments) in one buffer: a buffer of its own costs each several times what
- * filling it does. What is handed out is not handed out again here; a buffer goes when nothing in it is in use any more.
+ * Bump allocator for short byte arrays (frames, segments), since a separate buffer costs several times as much as filling it. Space is
+ * never reused; a buffer is garbage-collected once all its arrays are.
  */
 
 const BUFFER_BYTES = 65_536;
-/** What is longer than this gets a buffer of its own. */
+/** Longer arrays get their own buffer. */
 const SHARED_MAX_BYTES = 2048;
 
 let buffer = new ArrayBuffer(0);
 let used = 0;
 
-/** So many zero bytes. */
+/** Allocates a zeroed byte array. */
 export function arenaBytes(length: number): Uint8Array<ArrayBuffer> {
   if (length > SHARED_MAX_BYTES) return new Uint8Array(length);
   if (used + length > buffer.byteLength) {

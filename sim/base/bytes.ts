@@ -1,6 +1,9 @@
-/** Byte strings. */
+/** Byte array helpers: concatenation, comparison and UTF-8 encoding. */
 
-/** The pieces one after the other. @param room gives so many bytes; left out: an array of their own */
+/**
+ * Concatenates byte arrays.
+ * @param allocate provides the result array
+ */
 export function joinedBytes(
   pieces: readonly Uint8Array[],
   room = (bytes: number) => new Uint8Array(bytes),
@@ -14,7 +17,7 @@ export function joinedBytes(
   return whole;
 }
 
-/** Whether both hold the same bytes. */
+/** Whether two arrays hold the same bytes. */
 export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
 }

@@ -1,16 +1,15 @@
 /**
- * Chance, keyed by what happens.
- *
- * One seed is expanded by `seedrandom` into one key per purpose; within a run every draw is a pure function
- * `f(key of the purpose, who, ordinal or time)` computed with Threefry-2x32. Two protocols, two thresholds, or a world
- * with one more node therefore meet the same sensor data, the same losses and the same boot times.
+ * Counter-based random number streams.
+ * `seedrandom` expands the seed into one key per purpose. Every draw in a run is then a pure function `f(key, entity, index or time)`,
+ * computed with Threefry-2x32. This gives common random numbers: runs that differ in protocol, threshold or node count see the same sensor
+ * data, losses and boot times.
  */
 
 import seedrandom from "seedrandom";
 import { normalFromUniforms } from "./maths.ts";
 import { lanes, threefry, threefryEach } from "./threefry.ts";
 
-/** What a draw is for. Each purpose has its own key, so that no two purposes share a random number. */
+/** The RNG streams. Each has its own key, so no two share a random number. */
 export type Purpose =
   | "topology"
   | "placement"
@@ -32,7 +31,7 @@ export type Purpose =
   | "clouds"
   | "ties";
 
-/** A 64-bit key of the counter-based generator, as two 32-bit words, signed. */
+/** A 64-bit Threefry key, as two signed 32-bit words. */
 export interface Key {
   readonly k0: number;
   readonly k1: number;
@@ -40,32 +39,32 @@ export interface Key {
 
 const TWO_POW_32 = 4294967296;
 const TWO_POW_53 = 9007199254740992;
-/** Above every high word of a time below 2^53, so that repeats never meet the counters of first draws. */
+/** Exceeds the high word of any time below 2^53, so the counters of repeats and first draws never collide. */
 const REPEATED = 0x72707400;
 
 const encoder = new TextEncoder();
 
-/** `seedrandom` keeps only the low byte of a character, so it gets one character for each byte of UTF-8. */
+/** `seedrandom` keeps only the low byte of each character, so it gets one character per UTF-8 byte. */
 function generatorOf(text: string): seedrandom.PRNG {
   return seedrandom(Array.from(encoder.encode(text), (byte) => String.fromCharCode(byte)).join(""));
 }
 
-/** The key of one purpose under the scenario's seed. */
+/** Derives a stream's key from the scenario's seed. */
 export function keyOf(seed: string, purpose: Purpose): Key {
   const generator = generatorOf(`resonance-sim/${seed}/${purpose}`);
   return { k0: generator.int32(), k1: generator.int32() };
 }
 
-/** A stateful generator for set-up work only (placement, topology): draws come in the order in which they are asked for. */
+/** Creates a sequential generator, only for set-up work (placement, topology). */
 export function setupStream(seed: string, purpose: Purpose): () => number {
   const generator = generatorOf(`resonance-sim/${seed}/${purpose}/stream`);
   return () => generator.double();
 }
 
-/** The name encoded last: sensors ask for that of their noise again and again. */
+/** Caches the last encoded name, which sensors request repeatedly. */
 let encoded = { name: "", bytes: encoder.encode("") };
 
-/** The key of `name` (a node, a link …) below `key`: its UTF-8 bytes are absorbed eight at a time, its length last. */
+/** Derives the subkey for `name` (a node, a link …) by absorbing its UTF-8 bytes eight at a time, then its length. */
 export function deriveKey(key: Key, name: string): Key {
   if (name !== encoded.name) encoded = { name, bytes: encoder.encode(name) };
   const { bytes } = encoded;
@@ -79,20 +78,20 @@ export function deriveKey(key: Key, name: string): Key {
   return keyInLanes();
 }
 
-/** The key of a pair: draws of (a, b) differ from those of (b, a). */
+/** Derives the key of an ordered pair: (a, b) and (b, a) differ. */
 export function deriveKeyFrom(key: Key, inner: Key): Key {
   threefry(key.k0, key.k1, inner.k0, inner.k1);
   return keyInLanes();
 }
 
-/** Whether one key comes before another, its words taken as unsigned. */
+/** Orders keys by their unsigned words. */
 export function precedes(one: Key, other: Key): boolean {
   const high = one.k0 >>> 0;
   const otherHigh = other.k0 >>> 0;
   return high < otherHigh || (high === otherHigh && one.k1 >>> 0 < other.k1 >>> 0);
 }
 
-/** Signed words lie in the object itself; unsigned ones would be numbers of their own, and each node has several keys. */
+/** V8 stores signed words inline but would box unsigned ones, and each node has several keys. */
 function keyInLanes(): Key {
   return { k0: lanes[0] | 0, k1: lanes[1] | 0 };
 }
@@ -102,30 +101,30 @@ function keyInLanes(): Key {
  * @param ordinal a non-negative integer below 2^53 (a counter or a time in µs)
  */
 export function uniform(key: Key, ordinal: number): number {
-  threefry(key.k0, key.k1, ordinal | 0, (ordinal / TWO_POW_32) | 0); // whole words: a double would be allocated
+  threefry(key.k0, key.k1, ordinal | 0, (ordinal / TWO_POW_32) | 0); // integer arguments avoid boxing a double
   return fraction(lanes[0], lanes[1]);
 }
 
-/** 53 of 64 random bits, as a number in [0, 1). */
+/** Converts 53 of 64 random bits to a number in [0, 1). */
 export function fraction(x0: number, x1: number): number {
   return ((x0 >>> 5) * 67108864 + (x1 >>> 6)) / TWO_POW_53;
 }
 
-/** A uniform draw for the `repeat`-th thing of one kind at one instant: the first is {@link uniform}'s own. */
+/** A uniform draw for the `repeat`-th event of one kind at one instant. For `repeat` 0 it equals {@link uniform}. */
 export function uniformAt(key: Key, timeUs: number, repeat: number): number {
   if (repeat === 0) return uniform(key, timeUs);
   threefry(key.k0, key.k1, repeat, REPEATED);
   return uniform({ k0: lanes[0], k1: lanes[1] }, timeUs);
 }
 
-/** Keys, counters and random words of {@link uniformsAt}, four words a draw. */
+/** Scratch space of {@link uniformsAt}, four words per draw. */
 let quadruples = new Int32Array(128);
 
 /**
- * The draws of {@link uniformAt} under each of some keys that lie side by side, from the beginning of `draws` on.
- * @param keys two words a key
- * @param first which of them is the first
- * @param timeLow the time in µs modulo 2^32, and above it `timeHigh`: whole words, where a double might be allocated
+ * Computes {@link uniformAt} for `count` consecutive keys into `draws`.
+ * @param keys two words per key
+ * @param first index of the first key
+ * @param timeLow the time in µs modulo 2^32, with the rest in `timeHigh`; split to avoid boxing a double
  */
 export function uniformsAt(
   keys: Int32Array,
@@ -177,12 +176,12 @@ function word(bytes: Uint8Array, offset: number): number {
   return value;
 }
 
-/** The `ordinal`-th standard normal draw of a key: it takes two uniform ones. */
+/** A key's `ordinal`-th standard normal draw, which uses two uniform draws. */
 export function normal(key: Key, ordinal: number): number {
   return normalFromUniforms(uniform(key, 2 * ordinal), uniform(key, 2 * ordinal + 1));
 }
 
-/** `count` independent standard normal components, from the `first`-th of this key on. */
+/** `count` consecutive standard normal draws, starting at index `first`. */
 export function normals(key: Key, first: number, count: number): Float64Array {
   return Float64Array.from({ length: count }, (_, i) => normal(key, first + i));
 }

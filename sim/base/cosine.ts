@@ -1,10 +1,9 @@
-/** Cosine distance between vectors of small integers, exact but for one square root and one division. */
+/** Cosine distance of small-integer vectors, exact except for one square root and one division. */
 
 /**
- * 1 − a·b/(‖a‖‖b‖) in [0, 2], computed as (s − a·b)/s with s = √(‖a‖²‖b‖²): the sums are exact integers, and where s is
- * an integer too (vectors of equal norm) the result is the double nearest to the true ratio. A zero vector has no
- * direction: two of them are at distance 0, one of them is at distance 1 from anything else.
- * @throws RangeError where the vectors differ in length
+ * Returns 1 − a·b/(‖a‖‖b‖) in [0, 2], computed as (s − a·b)/s with s = √(‖a‖²‖b‖²). The sums are exact, so for vectors of equal norm the
+ * result is correctly rounded. Two zero vectors have distance 0; a zero and a non-zero vector have distance 1.
+ * @throws RangeError if the lengths differ
  */
 export function cosineDistance(a: Int8Array, b: Int8Array): number {
   if (a.length !== b.length)

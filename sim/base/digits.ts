@@ -1,18 +1,15 @@
-/**
- * Digits of readings in messages. One rule holds for all of them: a reading arrives with the seven significant digits of a
- * single-precision number, whether it travels as text or as bytes.
- */
+/** Precision of readings in messages: as text or as bytes, a reading keeps the seven significant digits of a float32. */
 
-/** A single tells so many significant digits apart (IEEE 754: 24 bits), and 9 always suffice to name it. */
+/** A float32 (IEEE 754, 24 bits) resolves 7 significant digits; 9 always round-trip. */
 const SINGLE_DIGITS = 7;
 const SINGLE_DIGITS_MAX = 9;
-/** From here on, seven digits leave fewer than two after the point. */
+/** From here up, seven digits would leave fewer than two decimals. */
 const LARGE = 100_000;
 const LARGE_DECIMALS = 2;
 
 /**
- * A reading with the digits that texts keep of it.
- * @param decimals digits after the point; left out: as many as make seven significant ones, and at least two
+ * Rounds a reading as a text payload does.
+ * @param decimals default: enough for seven significant digits, and at least two
  */
 export function writtenDigits(reading: number, decimals?: number): number {
   if (decimals !== undefined) return Number(reading.toFixed(decimals));
@@ -21,8 +18,8 @@ export function writtenDigits(reading: number, decimals?: number): number {
 }
 
 /**
- * The shortest decimal that a single-precision number stands for: 0.1 for 0.10000000149, so that a reading equal to a limit
- * does not exceed it after its journey. Whole numbers, and those that are no singles, stay as they are.
+ * Returns the shortest decimal that rounds to a float32 (0.1 for 0.10000000149), so that a reading equal to a threshold does not exceed it
+ * after transmission. Integers and non-float32 values are unchanged.
  */
 export function decimalOf(single: number): number {
   if (Number.isInteger(single) || Math.fround(single) !== single) return single;

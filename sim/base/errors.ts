@@ -1,6 +1,6 @@
-/** Errors of codecs: bytes from elsewhere may be anything, so these are expected. */
+/** Error handling for codecs, where malformed input is expected. */
 
-/** An error that names its fault in one word, for programs. */
+/** An error with a machine-readable code. */
 export class FaultError<Fault extends string> extends Error {
   readonly fault: Fault;
 
@@ -10,7 +10,7 @@ export class FaultError<Fault extends string> extends Error {
   }
 }
 
-/** What `read` gives, or `undefined` where it throws an error of one of these classes. Other errors are passed on. */
+/** Calls `read` and returns `undefined` if it throws one of the `expected` error classes. Other errors propagate. */
 export function unless<T>(expected: readonly (new (...values: never[]) => Error)[], read: () => T): T | undefined {
   try {
     return read();

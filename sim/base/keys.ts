@@ -1,4 +1,4 @@
-/** The keys of many, two words each, side by side: as objects of their own they would take five times the memory. */
+/** A packed array of RNG keys; separate objects would take five times the memory. */
 import type { Key } from "./chance.ts";
 
 export class Keys {
@@ -16,7 +16,7 @@ export class Keys {
     }
   }
 
-  /** A key as an object, made anew each time. */
+  /** Returns a key as a new object. */
   at(index: number): Key {
     return { k0: this.words[index * 2], k1: this.words[index * 2 + 1] };
   }

@@ -1,30 +1,33 @@
-/** What LoRaWAN asks of a node's radio beside what all hosts offer. */
+/** LoRaWAN-specific extensions of the host interface. */
 import type { Address, Host } from "../host.ts";
 
-/** Among what a network server chooses for devices. */
+/** The data rates and power levels that a network server can assign to devices. */
 export interface DataRates {
-  /** By data rate, 0 being the slowest: how far a signal has to stand above the noise, dB. */
+  /** Required SNR by data rate; 0 is the slowest. */
   readonly thresholdsDb: readonly number[];
-  /** 0 is full power, and each further one 2 dB less. */
+  /** Highest power index: 0 is full power, and each step is 2 dB lower. */
   readonly weakestPower: number;
-  /** By data rate: how many of a device's requests to join go at it, where its software varies it; left out: all at the slowest. */
+  /** Share of join requests by data rate, if the firmware varies it. Default: all at the slowest. */
   readonly joinShares?: readonly number[] | undefined;
 }
 
 export interface LorawanRadio {
   readonly dataRates: DataRates;
-  /** The node sends so from now on. @param isToJoin whether that is a request to join */
+  /**
+   * Sets the data rate and power index for later transmissions.
+   * @param isToJoin whether they are join requests
+   */
   set(dataRate: number, power: number, isToJoin?: boolean): void;
-  /** The data rate of the last frame of a neighbour. */
+  /** The data rate of a neighbour's last frame. */
   dataRateOf(from: Address): number;
 }
 
 export type LorawanHost = Host & {
-  /** Left out, or `undefined`, where every node keeps its data rate. */
+  /** Absent if data rates are fixed. */
   readonly lorawan?: LorawanRadio | undefined;
   /**
-   * The node has joined the network of this server, which says how it answers in the second window, or (`undefined`) begins to join.
-   * Until it has, it sends on the channels that every device knows, and is answered later. Left out by hosts that know no such rules.
+   * Declares that the node has joined this server, which determines RX2, or (`undefined`) is starting to join. Until it has joined, it uses
+   * the default channels and gets later responses. Absent on hosts without these rules.
    */
   setServer?(name: string | undefined): void;
 };

@@ -1,9 +1,7 @@
 /**
- * Bit-exact transcendental functions.
- *
- * Engines round `Math.sin`, `Math.exp`, `Math.pow` and their kin differently between versions, machines and C libraries;
- * these give the same bits everywhere (ports of FreeBSD's msun by the stdlib project). Simulated code uses these and the
- * operations that IEEE 754 fixes (`+ - * /`, `Math.sqrt`, `Math.floor` …), never the built-ins.
+ * Bit-exact transcendental functions (stdlib's ports of FreeBSD's msun).
+ * `Math.sin`, `Math.exp`, `Math.pow` and the like round differently across engines, versions and C libraries. Simulated code must use only
+ * these functions and the operations fixed by IEEE 754 (`+ - * /`, `Math.sqrt`, `Math.floor` …).
  */
 import stdCos from "@stdlib/math-base-special-cos";
 import stdErfc from "@stdlib/math-base-special-erfc";
@@ -40,12 +38,12 @@ export function expm1(x: number): number {
   return power === 1 ? x : ((power - 1) * x) / ln(power);
 }
 
-/** Newton steps that take {@link angleOf} from its first guess (within 0.3) to the last digits. */
+/** Newton steps from the initial guess (within 0.3) to full precision. */
 const ANGLE_STEPS = 3;
 
 /**
- * The angle of the vector (x, y), in (−π, π]; 0 for the zero vector. Found by Newton's method on the sine of what is left,
- * which trebles the right digits in each step; within a few units in the last place.
+ * Returns atan2(y, x) in (−π, π], or 0 for the zero vector, to within a few ulps. Uses Newton's method on the sine of the residual, which
+ * converges cubically.
  */
 export function angleOf(x: number, y: number): number {
   const size = Math.max(Math.abs(x), Math.abs(y));
@@ -53,7 +51,7 @@ export function angleOf(x: number, y: number): number {
   const length = size * Math.sqrt((x / size) * (x / size) + (y / size) * (y / size));
   const c = x / length;
   const s = y / length;
-  // The angle of the diamond |x| + |y| = 1 is off by less than 0.08 of a quarter turn.
+  // Initial guess: the diamond angle on |x| + |y| = 1, off by less than 0.08 of a quarter turn.
   const quarter = (Math.abs(s) / (Math.abs(c) + Math.abs(s))) * (PI / 2);
   const upper = c < 0 ? PI - quarter : quarter;
   let angle = s < 0 ? -upper : upper;

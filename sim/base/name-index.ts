@@ -1,43 +1,42 @@
-/** Finds a node by its name: a table of hashes, a fifth of what a map of strings takes. */
+/** Open-addressing hash table from names to indices, using a fifth of the memory of a `Map`. */
 
 /** FNV-1a (G. Fowler, L. Noll, K.-P. Vo), over code units. */
 const FNV_START = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 const FEWEST_PLACES = 4;
 
-/** Numbers of things by their names, which are kept elsewhere. */
+/** Maps names to indices. The names themselves are stored elsewhere. */
 export class NameIndex {
   private readonly nameOf: (index: number) => string;
   private count = 0;
-  /** At a hashed place, or the next free one after it: an index plus one; 0: nobody. At most two thirds are taken. */
+  /** Index + 1, or 0 if empty. Linear probing, with a load factor of at most 2/3. */
   private places = new Int32Array(FEWEST_PLACES);
 
-  /** @param nameOf the name of each index that is here */
+  /** @param nameOf returns the name of a stored index */
   constructor(nameOf: (index: number) => string) {
     this.nameOf = nameOf;
   }
 
-  /** An index for each of so many different names. */
+  /** Builds the table for indices 0 … count − 1, whose names must be distinct. */
   static of(count: number, nameOf: (index: number) => string): NameIndex {
     const found = new NameIndex(nameOf);
     for (let index = 0; index < count; index++) found.add(index);
     return found;
   }
 
-  /** The index of this name, or `undefined`. */
   get(name: string): number | undefined {
     const place = this.find(name);
     return this.places[place] > 0 ? this.places[place] - 1 : undefined;
   }
 
-  /** An index whose name is not here yet. */
+  /** Adds an index whose name is not yet present. */
   add(index: number): void {
     this.count++;
     if (this.count * 3 > this.places.length * 2) this.grow();
     this.places[this.find(this.nameOf(index))] = index + 1;
   }
 
-  /** Takes out the index of a name that is here. Those after it move up, so that no search ends before them. */
+  /** Removes a name that is present, shifting later entries back to keep probe sequences intact. */
   remove(name: string): void {
     const { places } = this;
     let free = this.find(name);
@@ -53,7 +52,7 @@ export class NameIndex {
     }
   }
 
-  /** Where the name is, or the free place where it would be. */
+  /** The name's slot, or the empty slot where it belongs. */
   private find(name: string): number {
     let place = this.homeOf(name);
     while (this.places[place] > 0 && this.nameOf(this.places[place] - 1) !== name) place = this.after(place);
@@ -76,7 +75,7 @@ export class NameIndex {
   }
 }
 
-/** A signed word that most names differ in. */
+/** Hashes a name to a signed 32-bit integer. */
 export function hashOfName(name: string): number {
   let hash = FNV_START | 0;
   for (let i = 0; i < name.length; i++) hash = Math.imul(hash ^ name.charCodeAt(i), FNV_PRIME);

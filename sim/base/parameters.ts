@@ -1,10 +1,9 @@
 // biome-ignore-all lint/suspicious/noExplicitAny: a description may nest any other, and only `any` keeps inference exact
 /**
- * How models, protocols and the scenario file describe their settings: once, as data.
- *
- * A description gives every setting its kind, unit, bounds, default, meaning and source. From it `src/scenario` derives
- * the schema that checks a file, the resolved output that shows every default, the error messages and the JSON Schema;
- * `resonance list` derives its tables. Values that reach a model are plain numbers in the units of {@link Dimension}.
+ * Declarative schema for the settings of models, protocols and the scenario file.
+ * Each setting has a type, unit, bounds, default, description and source. From these, `src/scenario` derives validation, error messages,
+ * the resolved scenario and the JSON Schema, and `resonance list` its tables. Models receive plain numbers in the units of
+ * {@link Dimension}.
  */
 
 /**
@@ -31,15 +30,15 @@ export type Dimension =
   | "sensor";
 
 interface Described {
-  /** One sentence for people: what it is. */
+  /** One-sentence description. */
   readonly doc: string;
-  /** Where a default comes from (paper, datasheet, standard clause). */
+  /** Source of the default (paper, data sheet, standard clause). */
   readonly source?: string;
-  /** The setting may be left out and has no default: the model receives `undefined`. */
+  /** The setting has no default; if it is omitted, the model receives `undefined`. */
   readonly optional?: true;
 }
 
-/** A number with a unit, written as in a scenario file ("125 ms"); bounds are in the unit that the model receives. */
+/** A number with a unit, written as in a scenario file ("125 ms"). Bounds are in the unit that the model receives. */
 export interface Quantity extends Described {
   readonly type: "quantity";
   readonly dimension: Dimension;
@@ -49,7 +48,7 @@ export interface Quantity extends Described {
   readonly maximum?: number;
 }
 
-/** A plain number without unit. */
+/** A dimensionless number. */
 export interface Numeric extends Described {
   readonly type: "number" | "integer";
   readonly default?: number;
@@ -65,30 +64,30 @@ export interface Flag extends Described {
 
 export interface Text extends Described {
   readonly type: "text";
-  /** What the text names: there has to be a node of this name. */
+  /** Requires the text to be the name of a node. */
   readonly names?: "node";
-  /** Words that may stand in its place, and so may have been meant by a name that nobody has. */
+  /** Keywords allowed instead of a name, also suggested for an unknown name. */
   readonly beside?: readonly string[];
   readonly default?: string;
 }
 
-/** The path of a file, relative to the scenario file; the model receives it resolved and reads it through its context. */
+/** A path relative to the scenario file. The model receives it resolved and reads it through its context. */
 export interface FilePath extends Described {
   readonly type: "file";
 }
 
-/** One of a few words. */
+/** An enumeration. */
 export interface Choice<W extends string = string> extends Described {
   readonly type: "choice";
   readonly options: readonly W[];
-  /** Where further names are, which are valid and not listed. */
+  /** Catalogue of further valid names that are not listed. */
   readonly among?: object;
-  /** What each option is, where its name does not say it: "CO2". Messages name it, and people may look for it. */
+  /** Category of each option, such as "CO2", shown in messages and searchable. */
   readonly kinds?: { readonly [option: string]: string };
   readonly default?: NoInfer<W>;
 }
 
-/** `[low, high]` of a quantity or number, low ≤ high (low < high where `strict`). */
+/** `[low, high]` of a quantity or number, with low ≤ high (low < high if `strict`). */
 export interface Interval<P extends Quantity | Numeric = Quantity | Numeric> extends Described {
   readonly type: "interval";
   readonly of: P;
@@ -96,7 +95,7 @@ export interface Interval<P extends Quantity | Numeric = Quantity | Numeric> ext
   readonly default?: readonly [string | number, string | number];
 }
 
-/** A list of values of one description. */
+/** A homogeneous list. */
 export interface List<P extends Parameter = Parameter> extends Described {
   readonly type: "list";
   readonly of: P;
@@ -105,7 +104,7 @@ export interface List<P extends Parameter = Parameter> extends Described {
   readonly default?: readonly unknown[];
 }
 
-/** One of several forms, tried in order; which one applies is seen from the value's shape. */
+/** A union: the first option that matches the value's shape applies. */
 export interface OneOf<P extends readonly Parameter[] = readonly Parameter[]> extends Described {
   readonly type: "one-of";
   readonly options: P;
@@ -122,7 +121,7 @@ export interface Group<G extends Parameters = Parameters> extends Described {
 export interface Variant<C extends VariantCatalogue = VariantCatalogue> extends Described {
   readonly type: "variant";
   readonly catalogue: C;
-  /** The kind used where none is named, and where the whole group is left out unless it is optional. */
+  /** The kind used if none is named, or if a non-optional group is omitted. */
   readonly default?: string;
 }
 
@@ -139,7 +138,7 @@ export type Parameter =
   | Group<any>
   | Variant<any>;
 export type Parameters = { readonly [name: string]: Parameter };
-/** Kind → the description of that kind's settings. */
+/** The settings of each kind. */
 export type VariantCatalogue = {
   readonly [kind: string]: { readonly summary: string; readonly parameters: Parameters };
 };
@@ -173,29 +172,29 @@ export type Value<P> = P extends { readonly optional: true } ? Base<P> | undefin
 /** The type of the decoded settings that a model receives. */
 export type Values<G extends Parameters> = { readonly [K in keyof G]: Value<G[K]> };
 
-/** Fixes a description's exact type (so that {@link Values} can be derived from it). */
+/** Preserves the literal type of a set of settings, so that {@link Values} can be derived from it. */
 export function describe<const G extends Parameters>(parameters: G): G {
   return parameters;
 }
 
-/** A model of some kind: its settings, what it is, where it comes from, and how to make it. */
+/** A catalogue entry: description, source, settings and factory. */
 export interface Model<G extends Parameters, Context, Made> {
   /** One sentence for `resonance list`. */
   readonly summary: string;
-  /** Where the model comes from: paper, datasheet, standard, or "own definition". */
+  /** Paper, data sheet, standard, or "own definition". */
   readonly source: string;
   readonly parameters: G;
   build(values: Values<G>, context: Context): Made;
 }
 
-/** Fixes a model's exact type. */
+/** Preserves a model's literal type. */
 export function defineModel<const G extends Parameters, Context, Made>(
   model: Model<G, Context, Made>,
 ): Model<G, Context, Made> {
   return model;
 }
 
-/** Fixes the exact type of a description of one setting. */
+/** Preserves the literal type of one setting. */
 export function setting<const P extends Parameter>(parameter: P): P {
   return parameter;
 }

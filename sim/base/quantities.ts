@@ -1,38 +1,35 @@
 /**
- * Several quantities measured at once, as one number: what samples stand for where a sensor gives more than one reading.
- *
- * Each quantity is counted in steps from a lowest value, as an analogue-digital converter does, and the counts are the digits of
- * the number. So nobody needs a table: the number tells the readings, and readings tell the number.
+ * Packs several simultaneous readings into one sample value.
+ * Each quantity is quantised as by an ADC, and the step counts are the digits of a mixed-radix integer, so no lookup table is needed.
  */
 
-/** A quantity with its steps. */
+/** A quantity and its quantisation. */
 export interface Quantity {
   readonly name: string;
-  /** "" where none is known. */
+  /** "" if unknown. */
   readonly unit: string;
-  /** Between these values it is at work: what its changes are measured by. */
+  /** Operating range, relative to which changes are measured. */
   readonly range: readonly [low: number, high: number];
   /** The value of step 0. */
   readonly low: number;
   readonly step: number;
-  /** How many steps there are. */
+  /** Number of steps. */
   readonly steps: number;
 }
 
-/** Whole numbers are exact up to here. */
 const NUMBERS = Number.MAX_SAFE_INTEGER;
 
 export class Quantities {
   readonly all: readonly Quantity[];
 
-  /** @throws RangeError where one number cannot tell so many steps apart */
+  /** @throws RangeError if the packed value would exceed the safe integer range */
   constructor(all: readonly Quantity[]) {
     if (all.reduce((product, { steps }) => product * steps, 1) > NUMBERS)
       throw new RangeError("One number cannot tell so many steps apart.");
     this.all = all;
   }
 
-  /** The number of the steps nearest to these readings. Readings beyond an end count as the end. */
+  /** Quantises and packs readings, clamping each to its limits. */
   numberOf(readings: ArrayLike<number>): number {
     let number = 0;
     for (let i = this.all.length - 1; i >= 0; i--) {
@@ -43,7 +40,7 @@ export class Quantities {
     return number;
   }
 
-  /** The readings that a number stands for. @param into receives them; left out: a new array */
+  /** Unpacks the readings, into `into` if given. */
   readingsOf(number: number, into: Float64Array = new Float64Array(this.all.length)): Float64Array {
     let rest = number;
     for (let i = 0; i < this.all.length; i++) {
@@ -55,7 +52,7 @@ export class Quantities {
     return into;
   }
 
-  /** The largest change of any quantity between two samples, as a share of its range. */
+  /** The largest change of any quantity between two samples, as a fraction of its range. */
   largestChange(a: number, b: number): number {
     let [restA, restB, largest] = [a, b, 0];
     for (const { step, steps, range } of this.all) {
@@ -67,7 +64,7 @@ export class Quantities {
     return largest;
   }
 
-  /** In words: "temperature 61.2 °C, humidity 40 %". */
+  /** "temperature 61.2 °C, humidity 40 %". */
   say(number: number): string {
     const readings = this.readingsOf(number);
     return this.all
@@ -76,7 +73,7 @@ export class Quantities {
   }
 }
 
-/** How many steps each of so many quantities may have, so that one number tells them apart. */
+/** Returns the largest step count with which `quantities` values fit into a safe integer. */
 export function mostSteps(quantities: number): number {
   const fits = (steps: number) => {
     let product = 1;

@@ -1,9 +1,9 @@
-/** Whether a piecewise constant course has changed by so much within so long. */
+/** Rate-of-change alarm for a piecewise constant signal. */
 
-/** So few values are not worth the trouble of forgetting them. */
+/** Shorter stacks are not pruned. */
 const FEW = 32;
 
-/** A value that was held, and when that ended. */
+/** A past value and the time at which it ended. */
 type Past = {
   readonly value: number;
   readonly endedUs: number;
@@ -12,9 +12,9 @@ type Past = {
 type RateState = { readonly falling: readonly Past[]; readonly rising: readonly Past[]; readonly held: number | null };
 
 /**
- * At an instant t the course f is in alarm where |f(t) − f(s)| ≥ change for some s in [t − within, t]. A value that was held
- * until an instant e counts up to, and not at, e + within. The past is kept as two stacks, of falling and of rising values:
- * a value that a later one reaches or exceeds can decide nothing any more. A step costs O(log n) of the n values in reach.
+ * The signal f is in alarm at t if |f(t) − f(s)| ≥ change for some s in [t − within, t]. A value held until e counts up to, but not at, e +
+ * within. History is kept in two monotonic stacks (falling and rising), since a value that a later one reaches or passes is irrelevant. A
+ * step costs O(log n) for n values in the window.
  */
 export class RateOfChange {
   readonly #change: number;
@@ -23,10 +23,7 @@ export class RateOfChange {
   readonly #rising: Past[];
   #held: number;
 
-  /**
-   * @param withinUs µs
-   * @param state what {@link snapshot} gave before
-   */
+  /** @param state a {@link snapshot} to restore */
   constructor(change: number, withinUs: number, state?: unknown) {
     const saved = state as RateState | null | undefined;
     this.#change = change;
@@ -36,7 +33,7 @@ export class RateOfChange {
     this.#held = saved?.held ?? Number.NaN;
   }
 
-  /** Until when the value that holds from `atUs` on is in alarm, µs; `-Infinity`: it is not. */
+  /** Records the value that holds from `atUs`, and returns the end of its alarm, or `-Infinity` if there is none. */
   alarmedUntil(atUs: number, value: number): number {
     const held = this.#held;
     this.#held = value;
@@ -54,13 +51,13 @@ export class RateOfChange {
     return untilUs > atUs ? untilUs : Number.NEGATIVE_INFINITY;
   }
 
-  /** The course so far, as plain data. */
+  /** The history as plain data. */
   snapshot(): RateState {
     const held = Number.isNaN(this.#held) ? null : this.#held;
     return { falling: [...this.#falling], rising: [...this.#rising], held };
   }
 
-  /** Drops the older half of a long stack once it is out of reach. */
+  /** Drops the older half of a long stack once it has left the window. */
   #forget(stack: Past[], atUs: number): void {
     const half = stack.length >>> 1;
     if (half > FEW && stack[half].endedUs + this.#withinUs <= atUs) stack.splice(0, half + 1);
@@ -72,7 +69,7 @@ function push(stack: Past[], past: Past, isSurpassed: (value: number) => boolean
   stack.push(past);
 }
 
-/** When the last value of the stack that is far enough ended: those before it are too, those after it are not. */
+/** Binary search for the end time of the last value that satisfies `isFar`, which holds for a prefix of the stack. */
 function latest(stack: readonly Past[], isFar: (value: number) => boolean): number {
   let low = 0;
   let high = stack.length;

@@ -1,12 +1,12 @@
-/** Errors for a setting, or a file that it names, which a model cannot use. */
+/** Errors for invalid model settings and the files that they name. */
 
-/** What is wrong, in words for the person who wrote the scenario. */
+/** A problem, described for the scenario's author. */
 export interface SettingTrouble {
-  /** The setting, relative to the model's own group ("file", "truth.hold"). */
+  /** Relative to the model's settings: "file", "truth.hold". */
   readonly path: string;
   readonly found: string;
   readonly expected: string;
-  /** What to do about it. */
+  /** Suggested remedy. */
   readonly hint?: string;
 }
 
@@ -26,7 +26,7 @@ export class SettingError extends Error {
   }
 }
 
-/** Settings that cannot be satisfied, in one sentence. `path` is relative to the model's own settings. */
+/** Settings that cannot be satisfied. `path` is relative to the model's settings. */
 export class ModelError extends Error {
   readonly path: readonly string[];
   readonly hint: string;

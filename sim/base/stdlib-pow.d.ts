@@ -1,6 +1,6 @@
-/** Parts of the power function, which its package does not declare. */
+/** Type declarations for internals of stdlib's `pow`. */
 declare module "@stdlib/math-base-special-pow/lib/log2ax.js" {
-  /** Leaves log₂ of x > 0, whose high word is given, in `out`: a double whose low word is zero, and the rest. */
+  /** Writes log₂ x to `out` as a high part with a zero low word, and a remainder. Requires x > 0. */
   export default function log2ax(out: [number, number], x: number, highWord: number): [number, number];
 }
 declare module "@stdlib/math-base-special-pow/lib/pow2.js" {

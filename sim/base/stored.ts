@@ -1,4 +1,4 @@
-/** Puts a value into a map and returns it: `map.get(key) ?? stored(map, key, made())` makes each entry when it is first asked for. */
+/** Sets a map entry and returns the value, for lazy initialisation: `map.get(key) ?? setAndReturn(map, key, create())`. */
 export function stored<Key, Value>(
   map: { set(key: Key, value: Value): unknown },
   key: Key,

@@ -1,24 +1,24 @@
-/** Samples that are no single readings: a text, or several quantities at once, each known by a number. */
+/** Samples whose numeric value encodes a text or several quantities. */
 import type { Quantities } from "./quantities.ts";
 import type { TextTable } from "./texts.ts";
 
-/** What the values of samples stand for; nothing is given where they are single readings. */
+/** Decoders of sample values; both are absent for scalar readings. */
 export interface Symbols {
   readonly texts?: TextTable | undefined;
   readonly quantities?: Quantities | undefined;
 }
 
-/** Whether values stand for something else than one reading, so that they are no measure. */
+/** Whether sample values are codes, not measurements. */
 export function isSymbolic({ texts, quantities }: Symbols): boolean {
   return texts !== undefined || quantities !== undefined;
 }
 
-/** What a value stands for, in words. */
+/** Formats a sample value as text. */
 export function sayingOf({ texts, quantities }: Symbols, value: number): string {
   return texts?.textOf(value) ?? quantities?.say(value) ?? String(value);
 }
 
-/** The same as a member of a JSON document. */
+/** Converts a sample value to the members of a JSON object. */
 export function documentOf({ texts, quantities }: Symbols, value: number): { readonly [member: string]: unknown } {
   if (texts !== undefined) return { text: texts.textOf(value) };
   if (quantities === undefined) return { value };

@@ -1,24 +1,23 @@
 /**
- * 10^y to the bits of `pow(10, y)`, in less than half the time: half of a power is the logarithm of its base, and here the
- * base is always the same. What is left is put together from the same parts of the same library (as exactly as its version
- * is pinned).
+ * Fast 10^y, bit-identical to `pow(10, y)` in less than half the time. It precomputes the logarithm of the base and reuses stdlib's
+ * internals for the rest, so that library's version is pinned.
  */
 import stdPow from "@stdlib/math-base-special-pow";
 import log2ax from "@stdlib/math-base-special-pow/lib/log2ax.js";
 import pow2 from "@stdlib/math-base-special-pow/lib/pow2.js";
 
-/** Beyond it results overflow or lose digits, which the library looks after. */
+/** Larger exponents may overflow or underflow and are left to the library. */
 const LARGEST = 300;
-/** Of a double: its low and its high word. */
+/** Scratch space for accessing a double's low and high words. */
 const double = Float64Array.of(10);
 const words = new Int32Array(double.buffer);
-/** log₂ 10: a double whose low word is zero, and the rest. */
+/** log₂ 10 as a high part with a zero low word, and a remainder. */
 const [LOG_HIGH, LOG_LOW] = log2ax([0, 0], 10, words[1]);
 
 /** 10^y. */
 export function tenTo(y: number): number {
   double[0] = y;
-  // Where the low word is zero the library has shorter ways, to whole powers for one.
+  // With a zero low word, the library has special cases, such as integer powers.
   if (words[0] === 0 || !(y > -LARGEST && y < LARGEST)) return stdPow(10, y);
   words[0] = 0;
   const high = double[0];

@@ -1,23 +1,20 @@
 /**
- * Two published ways from real components to trits. Both pass bipolar vectors unchanged.
- *
- * On Gaussian components of deviation σ, zeroing |x| ≤ kσ leaves erf(k/√2) zeros.
+ * Two published rules for quantising real vectors to ternary ones. Both leave bipolar vectors unchanged.
+ * For Gaussian components, zeroing |x| ≤ kσ gives a fraction erf(k/√2) of zeros.
  */
 
 /**
- * Zeroes what does not exceed k standard deviations (the specification's rule; its k is 0.3, which leaves 23.6 % zeros
- * on Gaussian components). The deviation is that of the components about their mean, the population's.
- * @returns −1, 0 or 1 a component
+ * Quantises to −1, 0 or 1, with zero within k population standard deviations. This is the specification's rule; its k = 0.3 gives 23.6 %
+ * zeros for Gaussian components.
  */
 export function quantiseByDeviation(components: ArrayLike<number>, k: number): Int8Array {
   return signsAbove(components, k * deviation(components));
 }
 
 /**
- * Zeroes the `sparsity` part of the components that have the smallest magnitudes, ⌊sparsity·n⌋ of them (the reference
- * encoder's rule; its default is 0.7). Components as large as the smallest one kept are kept too.
+ * Quantises to −1, 0 or 1, with zero for the ⌊sparsity·n⌋ smallest magnitudes; ties at the cut-off are kept. This is the reference
+ * encoder's rule, whose default is 0.7.
  * @param sparsity in [0, 1]
- * @returns −1, 0 or 1 a component
  */
 export function quantiseByQuantile(components: ArrayLike<number>, sparsity: number): Int8Array {
   const magnitudes = Float64Array.from(components, Math.abs).sort();

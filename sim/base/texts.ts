@@ -1,27 +1,27 @@
-/** Texts by number: what samples stand for where a sensor gives texts instead of readings. */
+/** Table of the texts that a text sensor's sample values refer to. */
 
-/** A text of which it is known who answers it, and how: models learn from such. */
+/** A labelled text from which models learn. */
 export interface Lesson {
-  /** Its number. */
+  /** Index in the table. */
   readonly text: number;
-  /** Whose business it is: the specialist's number, from 0 on. */
+  /** Index of the responsible specialist. */
   readonly topic: number;
-  /** The right answer, from 0 on over all topics. */
+  /** Index of the correct answer, across all topics. */
   readonly answer: number;
 }
 
-/** Distinct texts. A sample with the value n stands for the n-th, counted from 0. */
+/** Distinct texts. A sample with value n stands for the text at index n. */
 export class TextTable {
   readonly texts: readonly string[];
-  /** Of UTF-8. */
+  /** Mean length in UTF-8. */
   readonly meanBytes: number;
-  /** Numbers of texts that are written with a priority that counts; `undefined`: who writes them knows none. */
+  /** Indices of the texts with a relevant priority; `undefined` if the source has no priorities. */
   readonly urgent: ReadonlySet<number> | undefined;
-  /** Left out: nobody has ever answered such texts. */
+  /** Training examples, if any. */
   readonly lessons: readonly Lesson[] | undefined;
   #numbers: ReadonlyMap<string, number> | undefined;
 
-  /** @param texts distinct, without lone surrogates, which UTF-8 cannot carry */
+  /** @param texts distinct and without lone surrogates, which UTF-8 cannot encode */
   constructor(texts: readonly string[], urgent?: ReadonlySet<number>, lessons?: readonly Lesson[]) {
     this.texts = texts;
     this.urgent = urgent;
@@ -30,29 +30,28 @@ export class TextTable {
     this.meanBytes = texts.reduce((sum, text) => sum + utf8.encode(text).length, 0) / texts.length;
   }
 
-  /** @throws RangeError where no text has this number */
+  /** @throws RangeError if the index is out of range */
   textOf(number: number): string {
     const text = this.texts[number];
     if (text === undefined) throw new RangeError(`There is no text ${number} among ${this.texts.length}.`);
     return text;
   }
 
-  /** `undefined` where the text is not in the table. */
+  /** `undefined` if the text is not in the table. */
   numberOf(text: string): number | undefined {
     this.#numbers ??= new Map(this.texts.map((one, number) => [one, number]));
     return this.#numbers.get(text);
   }
 }
 
-/** Characters of a text that sentences show at most. */
 const SHOWN_MAX = 80;
 
-/** A text on one line, without characters that steer a terminal. */
+/** Reduces a text to one line without control or format characters. */
 export function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}\u2028\u2029]+/gu, " ").trim();
 }
 
-/** A text in quotes, as {@link oneLine} shows it, cut where it is long. */
+/** Quotes a text on one line, truncating it if long. */
 export function quotedText(text: string): string {
   const shown = oneLine(text);
   const characters = [...shown];

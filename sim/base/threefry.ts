@@ -1,16 +1,15 @@
 /**
- * Threefry-2x32 with 20 rounds: a counter-based generator made of additions, rotations and exclusive-ors only.
- *
- * Source: J. Salmon, M. Moraes, R. Dror, D. Shaw, "Parallel random numbers: as easy as 1, 2, 3", SC'11
- * (Random123, known-answer vectors `kat_vectors`). The same counter and key give the same 64 bits on every machine,
- * so a draw needs no state: it is a function of what happens.
+ * Threefry-2x32 with 20 rounds: a counter-based add-rotate-xor generator. A key and counter give the same 64 bits on every machine, so
+ * draws need no state.
+ * Source: J. Salmon, M. Moraes, R. Dror, D. Shaw, "Parallel random numbers: as easy as 1, 2, 3", SC'11 (Random123, known-answer vectors
+ * `kat_vectors`).
  */
 
 const PARITY_32 = 0x1bd11bda;
 
 /** The two output words of the last call of {@link threefry}. Read them before the next call. */
 export const lanes = new Uint32Array(2);
-/** The one quadruple of {@link threefry}. */
+/** Scratch space of {@link threefry}. */
 const single = new Int32Array(4);
 
 /**
@@ -28,8 +27,8 @@ export function threefry(k0: number, k1: number, c0: number, c1: number): void {
 }
 
 /**
- * Encrypts many counters, each under a key of its own: quadruples of k0, k1, c0, c1 begin with the two words of each
- * afterwards. A loop without a call, so that one draw overlaps the next in the processor.
+ * Encrypts `count` quadruples (k0, k1, c0, c1) in place; the output replaces the first two words of each. The loop has no calls, so the CPU
+ * can pipeline the draws.
  */
 export function threefryEach(quadruples: Int32Array, count: number): void {
   for (let at = 0; at < count * 4; at += 4) {

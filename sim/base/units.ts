@@ -1,4 +1,4 @@
-/** Factors between units. */
+/** Unit conversion factors. */
 
 export const US_PER_MS = 1000;
 export const US_PER_S = 1e6;

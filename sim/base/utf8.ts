@@ -4,7 +4,7 @@ import { arenaBytes } from "./arena.ts";
 const ASCII_MAX = 0x7f;
 const encoder = new TextEncoder();
 
-/** The UTF-8 of a short text. (The platform's encoder takes longer to give a buffer of its own than this to fill one.) */
+/** Encodes a short text as UTF-8. For ASCII, filling an arena array is faster than `TextEncoder`'s allocation. */
 export function utf8Bytes(text: string): Uint8Array<ArrayBuffer> {
   const bytes = arenaBytes(text.length);
   for (let i = 0; i < text.length; i++) {

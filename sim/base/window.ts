@@ -1,2 +1,2 @@
-/** A span of time: [startUs, endUs), both integers. */
+/** A half-open time interval [startUs, endUs) with integer bounds. */
 export type Window = readonly [startUs: number, endUs: number];

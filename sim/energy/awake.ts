@@ -1,20 +1,18 @@
 /**
- * What processors draw while they stay awake around messages of their own: for the operating system, its stack, and waits that nobody
- * programs away. The charge is booked when a message leaves, in full.
+ * Charge drawn while a processor stays awake around the messages it originates (operating system, network stack and waits). It is booked in
+ * full when the message is sent.
  */
 
 import type { SampleDraw } from "../../models/part/part.ts";
 import { US_PER_S } from "../base/units.ts";
 
-/** A node as far as this needs it. */
 interface Waking {
-  /** What each message takes; left out: nothing. */
+  /** Draw per message, if any. */
   readonly awake?: SampleDraw | undefined;
 }
 
 export class Awake {
   private readonly nodes: readonly Waking[];
-  /** Until when each node stays awake, µs. */
   private readonly untilUs: Float64Array;
   private readonly bookedC: Float64Array;
 
@@ -24,12 +22,12 @@ export class Awake {
     this.bookedC = new Float64Array(nodes.length);
   }
 
-  /** Of these nodes; `undefined` where none stays awake, so that batteries need not ask. */
+  /** Returns `undefined` if no node has this overhead, so that batteries can skip it. */
   static of(nodes: readonly Waking[]): Awake | undefined {
     return nodes.some(({ awake }) => awake !== undefined) ? new Awake(nodes) : undefined;
   }
 
-  /** A message leaves a node: it stays awake from now on for its time. Messages within that time share what they have in common. */
+  /** Keeps a node awake for a message sent now. Overlapping awake periods are charged once. */
   prolong(node: number, nowUs: number): void {
     const { awake } = this.nodes[node];
     if (awake === undefined) return;
@@ -38,7 +36,7 @@ export class Awake {
     this.untilUs[node] = untilUs;
   }
 
-  /** All that is booked, C. */
+  /** Total charge booked. */
   drawnC(node: number): number {
     return this.bookedC[node];
   }

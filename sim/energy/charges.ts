@@ -1,12 +1,11 @@
-/** The charge that nodes have drawn: the ledger's, and that of processors and other parts beside it. */
+/** Total charge drawn by a node: the ledger's, plus computation, peripherals and awake overhead. */
 import type { Awake } from "./awake.ts";
 import { type EnergyLedger, STATE, type State } from "./ledger.ts";
 import type { Parts } from "./parts.ts";
 import { Reading } from "./reading.ts";
 
-/** What computes. */
 export interface Computing {
-  /** Reads how long a node had computed. */
+  /** Writes a node's accumulated CPU time to `reading`. */
   readBusy(node: number, reading: Reading): void;
 }
 
@@ -17,7 +16,6 @@ export class Charges {
   private readonly awake: Awake | undefined;
   private readonly reading = new Reading();
 
-  /** @param parts left out: nodes have none @param awake left out: processors sleep as soon as their work is done */
   constructor(ledger: EnergyLedger, computing: Computing, parts?: Parts, awake?: Awake) {
     this.ledger = ledger;
     this.computing = computing;
@@ -25,7 +23,7 @@ export class Charges {
     this.awake = awake;
   }
 
-  /** Reads the time computed and the charge drawn by a node. */
+  /** Writes a node's CPU time and total charge to `reading`. */
   read(node: number, reading: Reading): void {
     this.computing.readBusy(node, reading);
     this.ledger.readCharge(node, reading);
@@ -33,12 +31,12 @@ export class Charges {
     if (this.awake !== undefined) reading.chargeC += this.awake.drawnC(node);
   }
 
-  /** Charge drawn up to an instant not after the present, C. Pure. */
+  /** Charge drawn up to `atUs`, which must not be in the future. Pure. */
   drawnC(node: number, atUs: number): number {
     return this.readingAt(node, atUs).chargeC;
   }
 
-  /** The part of it that a state of the chip drew, C. Pure. */
+  /** Charge drawn in one hardware state. Pure. */
   stateC(node: number, state: State, atUs: number): number {
     const chargeC = this.ledger.stateChargeC(node, state, atUs);
     if (state !== STATE.cpu) return chargeC;

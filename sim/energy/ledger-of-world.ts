@@ -1,4 +1,4 @@
-/** The energy ledger of a world's nodes, with what their boards and radios draw. */
+/** Creates the energy ledger from the currents of a world's boards and radios. */
 import type { Processor } from "../../models/accelerator/processor.ts";
 import type { Medium } from "../net/medium.ts";
 import type { WorldSpec } from "../world-spec.ts";

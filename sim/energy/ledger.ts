@@ -1,10 +1,8 @@
 /**
- * The energy ledger: how long each node's chip was in each state, and the charge that this drew.
- *
- * Currents are whole-chip figures. Sleep is the floor that flows as long as a node is alive; every other state adds its
- * whole-chip current less that floor, so nothing is counted twice when the processor computes while the radio is on.
- * Residencies are whole microseconds (exact in a double); charge is always computed from them, never accumulated, so
- * Σ residency × current *is* the charge drawn, but for the wake-ups of resting radios, which are counted.
+ * Energy ledger: each node's residency in each power state, and the resulting charge.
+ * Currents are whole-chip figures. The sleep current is a floor that flows while a node is up; every other state adds its current minus
+ * that floor, so nothing is counted twice when CPU and radio are both on. Residencies are integer µs, exact in a double. Charge is never
+ * accumulated but computed as Σ residency × current, plus a fixed charge per radio wake-up.
  */
 
 import type { Processor } from "../../models/accelerator/processor.ts";
@@ -14,17 +12,17 @@ import { cacheLines, LINE_BITS } from "../cache-lines.ts";
 import type { Reading } from "./reading.ts";
 
 /**
- * States of a chip. A radio is in exactly one of off, listen, sample and transmit; sleep and cpu run beside it. `sample` is
- * the sleep of a duty-cycled radio with its periodic channel checks, at their mean current.
+ * Power states. The radio is in exactly one of off, listen, sample and transmit; sleep and cpu run in parallel. `sample` is a duty-cycled
+ * radio's sleep, at the mean current of its periodic channel checks.
  */
 export const STATE = { sleep: 0, cpu: 1, listen: 2, sample: 3, transmit: 4, off: 5 } as const;
 export type State = (typeof STATE)[keyof typeof STATE];
 /** Number of states that have a residency; `off` adds nothing to the floor. */
 export const STATES = 5;
-/** In a row of increments, after the states: what it takes to wake the radio for a frame, C. */
+/** Index, in a row of increments, of the charge per radio wake-up (C). */
 const WAKE_UP = STATES;
 
-/** What a node draws with the radio in use: currents of its whole board, A. */
+/** Whole-board currents with the radio in use. */
 export interface NodeCurrents extends RadioFigures {
   readonly sleepA: number;
 }
@@ -34,40 +32,38 @@ export function currentsOf(board: Board, medium: BoardRadio | "links"): NodeCurr
   return { sleepA: board.sleepA, receiveA, transmitA };
 }
 
-/** Since when the radio has been in its state, µs. */
+/** Offset in a node's line: start of the current radio state, µs. */
 const RADIO_SINCE = STATES;
-/** When the node came up, µs, or NaN while it has not. */
+/** Offset in a node's line: time of power-up in µs, or NaN while down. */
 const UP_SINCE = STATES + 1;
-/** Two integers of 32 bits in the last place. In one, where its kind's row of increments begins above the radio's state. */
+/** A line's last double holds two 32-bit integers. `RADIO` packs the node's row offset above the radio state. */
 const WORDS_BITS = LINE_BITS + 1;
 const RADIO = 14;
 const STATE_BITS = 3;
 const STATE_MASK = (1 << STATE_BITS) - 1;
-/** In the other, how often the radio has woken for a frame. */
+/** The other integer counts radio wake-ups. */
 const WAKE_UPS = 15;
 
 export class EnergyLedger {
-  /** By node: time in each state that is over, µs, then what follows it below. */
+  /** One cache line per node: completed time in each state (µs), then the fields above. */
   private readonly lines: Float64Array;
-  /** The same memory, for integers. */
+  /** Integer view of `lines`. */
   private readonly words: Int32Array;
-  /** Whether each node is up: asked for at every frame, so it does not lie among what is not. */
+  /** Read for every frame, so it is stored apart from the colder data. */
   private readonly up: Uint8Array;
-  /** What each state adds to the floor, A, and {@link WAKE_UP}: a row for each kind of node. */
+  /** One row per distinct hardware configuration: each state's current above the floor, then {@link WAKE_UP}. */
   private readonly incrementA: Float64Array;
-  /** What each node's board draws at other powers. */
+  /** Each node's transmit current by output power. */
   private readonly transmitA: readonly RadioFigures["transmitA"][];
   private readonly fullPowerDbm: number;
-  /** By how much less than usual each node draws while it sends, A, and what that has saved, C; left out until one does. */
+  /** Each node's reduction in transmit current, and the charge saved by it; allocated on first use. */
   private lessA: Float64Array | undefined;
   private savedC = new Float64Array(0);
 
   /**
-   * @param nodes what each node's board draws
-   * @param processors what computes at each node
-   * @param transmitPowerDbm output power, which decides the transmit current
-   * @param checksA what a node's channel checks draw on average in the state `sample`, in A on top of the floor
-   * @param wakeC what it costs a node to wake its radio for a frame, in C on top of the floor
+   * @param transmitPowerDbm output power, which selects the transmit current
+   * @param checksA mean current of a node's channel checks in state `sample`, above the floor
+   * @param wakeC charge to wake a node's radio for a frame, above the floor
    */
   constructor(
     nodes: readonly NodeCurrents[],
@@ -94,7 +90,7 @@ export class EnergyLedger {
     this.incrementA = Float64Array.from(rows);
   }
 
-  /** The node comes up: its floor current flows from now on. */
+  /** Starts the node's floor current. */
   powerUp(node: number, atUs: number): void {
     this.up[node] = 1;
     this.lines[(node << LINE_BITS) + UP_SINCE] = atUs;
@@ -102,7 +98,7 @@ export class EnergyLedger {
     this.lines[(node << LINE_BITS) + RADIO_SINCE] = atUs;
   }
 
-  /** The node goes down: nothing flows any more. */
+  /** Stops all of the node's currents. */
   powerDown(node: number, atUs: number): void {
     this.up[node] = 0;
     this.setRadio(node, STATE.off, atUs);
@@ -118,12 +114,11 @@ export class EnergyLedger {
     return (this.words[(node << WORDS_BITS) + RADIO] & STATE_MASK) as State;
   }
 
-  /** Since when the radio has been in its state, µs. */
+  /** Start time of the current radio state, µs. */
   radioSince(node: number): number {
     return this.lines[(node << LINE_BITS) + RADIO_SINCE];
   }
 
-  /** The radio changes its state. */
   setRadio(node: number, state: State, atUs: number): void {
     const word = this.words[(node << WORDS_BITS) + RADIO];
     const previous = word & STATE_MASK;
@@ -134,7 +129,7 @@ export class EnergyLedger {
     this.lines[(node << LINE_BITS) + RADIO_SINCE] = atUs;
   }
 
-  /** A node, which is not sending now, does so with so much less power from now on, dB. */
+  /** Sets a node's output power to `lessDb` below full power. The node must not be transmitting. */
   setPowerBelowFull(node: number, lessDb: number): void {
     const board = { transmitA: this.transmitA[node] };
     const lessA = transmitCurrentA(board, this.fullPowerDbm) - transmitCurrentA(board, this.fullPowerDbm - lessDb);
@@ -146,22 +141,21 @@ export class EnergyLedger {
     this.lessA[node] = lessA;
   }
 
-  /** By how much less than usual a node draws while it sends, A. */
   lessToSendA(node: number): number {
     return this.lessA === undefined ? 0 : this.lessA[node];
   }
 
-  /** Books time in a state that runs beside the radio's (cpu), or that is accounted analytically. */
+  /** Books time in a state that runs in parallel to the radio's (cpu) or is accounted analytically. */
   book(node: number, state: State, durationUs: number): void {
     this.lines[(node << LINE_BITS) + state] += durationUs;
   }
 
-  /** The radio wakes for a frame: a charge of its own, which counts as the listening's that follows. */
+  /** Counts a radio wake-up; its charge is attributed to `listen`. */
   bookWakeUp(node: number): void {
     this.words[(node << WORDS_BITS) + WAKE_UPS]++;
   }
 
-  /** Time in a state up to `atUs`, the state in course included. Pure. */
+  /** Time in a state up to `atUs`, including the current period. Pure. */
   residency(node: number, state: State, atUs: number): number {
     let total = this.lines[(node << LINE_BITS) + state];
     const up = this.lines[(node << LINE_BITS) + UP_SINCE];
@@ -171,7 +165,7 @@ export class EnergyLedger {
     return total;
   }
 
-  /** Charge drawn by a state up to `atUs` (sleep: the floor; others: what they add to it), in C. Pure. */
+  /** Charge of a state up to `atUs`: the floor for sleep, the increment for others. Pure. */
   stateChargeC(node: number, state: State, atUs: number): number {
     const chargeC = this.chargeOfC(node, state, this.residency(node, state, atUs));
     if (state === STATE.transmit && this.lessA !== undefined) return chargeC - this.savedUpToC(node, atUs);
@@ -179,7 +173,7 @@ export class EnergyLedger {
     return chargeC + this.words[(node << WORDS_BITS) + WAKE_UPS] * this.incrementA[this.rowOf(node) + WAKE_UP];
   }
 
-  /** Reads the charge drawn by all states; the time computed is already read. The sum of {@link stateChargeC}. */
+  /** Writes the sum of {@link stateChargeC} to `reading`, whose `busyUs` must already be set. */
   readCharge(node: number, reading: Reading): void {
     const { atUs, busyUs } = reading;
     const upSinceUs = this.lines[(node << LINE_BITS) + UP_SINCE];
@@ -202,12 +196,12 @@ export class EnergyLedger {
     reading.chargeC = chargeC;
   }
 
-  /** The charge that so much time in a state draws, in C. */
+  /** Charge drawn by a given duration in a state. */
   chargeOfC(node: number, state: State, durationUs: number): number {
     return (durationUs * this.incrementA[this.rowOf(node) + state]) / US_PER_S;
   }
 
-  /** The current that flows now in A, with or without the processor at work. */
+  /** The present current, with or without the CPU active. */
   currentA(node: number, computing: boolean): number {
     const row = this.rowOf(node);
     const state = this.radio(node);
@@ -216,7 +210,7 @@ export class EnergyLedger {
     return this.incrementA[row + STATE.sleep] + radioA + (computing ? this.incrementA[row + STATE.cpu] : 0);
   }
 
-  /** The largest current that can flow, in A. */
+  /** The maximum possible current. */
   largestCurrentA(node: number): number {
     const row = this.rowOf(node);
     const radioA = Math.max(
@@ -227,19 +221,19 @@ export class EnergyLedger {
     return this.incrementA[row + STATE.sleep] + this.incrementA[row + STATE.cpu] + radioA;
   }
 
-  /** What weaker transmissions have saved a node, the one in course included, C. */
+  /** Charge saved by reduced power, including the current transmission. */
   private savedUpToC(node: number, atUs: number): number {
     const sinceUs = this.radio(node) === STATE.transmit ? this.radioSince(node) : atUs;
     return this.savedC[node] + ((atUs - sinceUs) * this.lessA![node]) / US_PER_S;
   }
 
-  /** Where the row of a node's kind begins in {@link incrementA}. */
+  /** Offset of a node's row in {@link incrementA}. */
   private rowOf(node: number): number {
     return this.words[(node << WORDS_BITS) + RADIO] >> STATE_BITS;
   }
 }
 
-/** What each state adds to the floor, in A, indexed by {@link STATE}; the floor itself first. */
+/** Returns the floor current, then each state's increment above it, indexed by {@link POWER_STATE}. */
 export function incrementsA(
   currents: NodeCurrents,
   processor: Processor,
@@ -255,7 +249,7 @@ export function incrementsA(
   ];
 }
 
-/** The current of the nearest listed power not below the asked one; the highest where it is above all. */
+/** Returns the current of the lowest listed power at or above `powerDbm`, or else of the highest. */
 export function transmitCurrentA({ transmitA }: Pick<RadioFigures, "transmitA">, powerDbm: number): number {
   for (const [listedDbm, currentA] of transmitA) if (listedDbm >= powerDbm) return currentA;
   return transmitA[transmitA.length - 1][1];

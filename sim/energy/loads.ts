@@ -1,29 +1,28 @@
-/** What the end of batteries is computed from: how nodes are powered, and their loads. */
+/** Inputs of the battery depletion model: the nodes' power supplies and loads. */
 import type { BatteryModel } from "../../models/battery/battery.ts";
 import type { Panel } from "../../models/solar/panel.ts";
 import type { Reading } from "./reading.ts";
 
-/** A node that lives on a battery, or on the mains. */
+/** A node's battery; `undefined` if mains-powered. */
 export interface Powered {
   readonly battery: BatteryModel | undefined;
-  /** Charges the battery; left out: nothing does. */
   readonly panel?: Panel | undefined;
 }
 
-/** What mortality needs to know of the nodes. */
+/** The depletion model's interface to the nodes. */
 export interface Loads {
-  /** The end of the run, µs. What lies beyond is no event: most batteries outlive most runs, and each would have one pending. */
+  /** End of the run. Later depletions are not scheduled, since most batteries outlive the run. */
   readonly endUs: number;
-  /** Reads the charge drawn up to the present instant, exactly. */
+  /** Writes the exact charge drawn so far to `reading`. */
   readCharge(node: number, reading: Reading): void;
-  /** The current that flows at present, in A. */
+  /** The present current. */
   currentA(node: number): number;
   largestCurrentA(node: number): number;
-  /** For how long the present current flows at most, before it changes without an event, µs. Left out: until an event. */
+  /** Maximum time until the current changes without an event. If absent, it changes only at events. */
   steadyUs?(node: number): number;
-  /** From now on each load of the node is a real event. */
+  /** Makes every later load change of the node an explicit event. */
   followClosely(node: number): void;
   die(node: number): void;
-  /** The sun has charged the battery of a node that was down. */
+  /** Restarts a node whose battery a solar panel has recharged. */
   boot(node: number): void;
 }

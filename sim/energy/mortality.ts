@@ -1,18 +1,15 @@
 /**
- * When batteries end: each battery-powered node dies at the computed instant.
- *
- * Far from its end a battery cannot die before `secondsToEmpty` at the chip's largest current has passed, so it is looked at again only
- * then; where the run is over before, its loads are not followed at all. Near its end (less than {@link NEAR_S} at the largest current)
- * every change of load settles the battery and predicts the instant of death under the new load; the node's world then makes each load a
- * real event.
- *
- * Far from the end batteries are settled by stretches at their mean current. A battery that recovers (KiBaM: available fraction c, rate
- * k') also depends on *when* charge was drawn, so a stretch of changing loads lasts less than S = {@link STRETCH_US}; longer ones have one
- * load. Moving charge about within a stretch of length T, at a current of at most I, changes the gap between the wells by at most
- * k'T²I/(8c), since what is left of a draw after an age a, e^(−k'a), has no slope steeper than k'. Such errors fade at the rate k' and add
- * up to (1 + k'S)SI/(8c) at most: the available charge at death is exact to (1 − c)(1 + k'S)/8 of what the largest current draws in S. To
- * this comes, for a load that is booked as a closed form within a long stretch (a sample's computation, what parts draw for it, a wake for
- * somebody else's frame), at most (1 − c) of the charge of that one load. Linear batteries have no such error.
+ * Battery depletion: computes the instant at which each battery-powered node dies.
+ * A battery cannot empty sooner than `secondsToEmpty` at the node's maximum current, so it is next checked then; if the run ends earlier,
+ * its loads are not tracked at all. With less than {@link NEAR_S} left at that current, every load change is an event that settles the
+ * battery (updates its state) and predicts the time of death again.
+ * Before that, batteries are settled in stretches at their mean current. This is exact for linear batteries. KiBaM (available fraction c,
+ * rate k') also depends on when charge was drawn, so a stretch of changing loads is shorter than S = {@link STRETCH_US}; longer stretches
+ * have a single load.
+ * Error bound: moving charge within a stretch of length T at a current of at most I changes the gap between the wells by at most
+ * k'T²I/(8c), since the slope of e^(−k'a) never exceeds k'. These errors decay at rate k' and sum to at most (1 + k'S)SI/(8c), so the
+ * available charge at death is exact to (1 − c)(1 + k'S)/8 of what the maximum current draws in S. A load booked in closed form within a
+ * long stretch (a sample's computation or peripheral draw, a wake-up for another node's frame) adds at most (1 − c) of its own charge.
  */
 import type { BatteryModel, Load } from "../../models/battery/battery.ts";
 import { cacheLines } from "../cache-lines.ts";
@@ -24,23 +21,23 @@ import { Reading } from "./reading.ts";
 import { type Sunlight, sunlightOf } from "./sunlight.ts";
 
 const US_PER_S = 1e6;
-/** Below this many seconds at the largest current, loads are followed one by one. */
+/** With less time left at the maximum current, loads are tracked individually. */
 const NEAR_S = 60;
-/** Below this many µs, changing loads may be settled as one, at their mean current. */
+/** Changing loads within this time may be settled together, at their mean current. */
 export const STRETCH_US = 1_000_000;
-/** A battery with less charge than this is empty: rounding of the closed forms. */
+/** Less charge counts as empty, to absorb rounding in the closed forms. */
 const EMPTY_C = 1e-12;
 
-// A node's numbers lie side by side: with a battery of two numbers they take one line of the cache.
-/** When it was settled, µs, and the charge drawn by then, C. */
+// Offsets into a node's record, which fills one cache line with a two-number battery state.
+/** Time of the last settlement (µs), and the charge drawn by then (C). */
 const SETTLED = 0;
 const SETTLED_C = 1;
-/** The last change of load since, µs, and the charge drawn by then, C: from then on there is one load. */
+/** Time of the last load change since, and the charge drawn by then; the load has been constant after it. */
 const CHANGED = 2;
 const CHANGED_C = 3;
-/** The event at which it is looked at again. */
+/** Handle of the next check event. */
 const EVENT = 4;
-/** How its battery is followed. */
+/** Tracking phase. */
 const PHASE = 5;
 const BATTERY = 6;
 
@@ -48,21 +45,18 @@ export class Mortality {
   private readonly kernel: Kernel;
   private readonly loads: Loads;
   private readonly nodes: readonly Powered[];
-  /** By node, so many numbers for each: what stands below, and its battery's state. */
+  /** `stride` numbers per node: the fields above, then the battery state. */
   private readonly lines: Float64Array;
   private readonly stride: number;
   private readonly checkKind: number;
   private readonly reading = new Reading();
-  private readonly load: Load = { currentA: 0.5, durationS: 0.5 }; // fractions at first: see Reading
-  /** The state of a battery that is only asked. */
+  private readonly load: Load = { currentA: 0.5, durationS: 0.5 }; // fractional, so that V8 stores doubles
+  /** Copy of a battery state, for queries. */
   private readonly asked: Float64Array;
-  /**
-   * By node, where any has a panel. After a battery's state stand what its panel has given and the lowest charge that it had, both in C.
-   */
+  /** By node, if any node has a panel. Harvested and lowest charge (C) then follow the battery state. */
   private readonly sunlight: readonly (Sunlight | undefined)[] | undefined;
   private readonly given: number;
   private readonly lowest: number;
-  /** Of nodes with panels. */
   readonly outages = new Outages();
 
   constructor(kernel: Kernel, nodes: readonly Powered[], loads: Loads) {
@@ -81,7 +75,7 @@ export class Mortality {
     this.checkKind = kernel.register("battery check", (node) => this.check(node));
   }
 
-  /** The node boots with a full battery the first time, and later with what is left. What that took just now is drawn. */
+  /** Starts tracking at boot: with a full battery the first time, and with the remaining charge later. The boot's own charge is drawn. */
   powerUp(node: number): void {
     const battery = this.nodes[node].battery;
     if (battery === undefined) return;
@@ -97,7 +91,7 @@ export class Mortality {
     this.look(node, battery);
   }
 
-  /** A fault takes the node down, until it boots again. */
+  /** Suspends tracking while a fault keeps the node down. */
   powerDown(node: number): void {
     const at = node * this.stride;
     if (this.nodes[node].battery === undefined || this.lines[at + PHASE] === UNPOWERED) return;
@@ -106,7 +100,7 @@ export class Mortality {
     this.lines[at + PHASE] = OFF;
   }
 
-  /** The load is about to change: what flowed until now is settled, or begins a stretch of changing loads. */
+  /** Called before a load change: settles the battery, or extends the stretch of changing loads. */
   beforeLoadChange(node: number): void {
     const { lines } = this;
     const at = node * this.stride;
@@ -122,14 +116,14 @@ export class Mortality {
     }
   }
 
-  /** The load has changed, or a whole load was booked: near the end, the instant of death is predicted anew. */
+  /** Called after a load change or booking. Near depletion, predicts the time of death again. */
   afterLoadChange(node: number): void {
     if (this.lines[node * this.stride + PHASE] !== NEAR) return;
     this.settle(node);
     this.predict(node, this.nodes[node].battery!);
   }
 
-  /** Charge left at the present in C, or `undefined` for mains. Pure. */
+  /** Remaining charge, or `undefined` if mains-powered. Pure. */
   remainingC(node: number): number | undefined {
     const battery = this.nodes[node].battery;
     const at = node * this.stride;
@@ -138,7 +132,7 @@ export class Mortality {
     return battery.remainingC(this.asked, 0);
   }
 
-  /** What a node's panel has given up to the present, to the node or into its battery, in C. Pure. */
+  /** Charge that a node's panel has supplied so far, to the node or its battery. Pure. */
   harvestedC(node: number): number {
     const battery = this.nodes[node].battery;
     if (this.sunOf(node) === undefined || this.lines[node * this.stride + PHASE] === UNPOWERED) return 0;
@@ -146,7 +140,7 @@ export class Mortality {
     return this.asked[this.given];
   }
 
-  /** The lowest charge that the battery of a node with a panel had up to the present, in C. Pure. */
+  /** Lowest charge so far of a battery with a panel. Pure. */
   lowestC(node: number): number {
     const battery = this.nodes[node].battery!;
     if (this.lines[node * this.stride + PHASE] === UNPOWERED) return battery.capacityC;
@@ -154,7 +148,7 @@ export class Mortality {
     return this.asked[this.lowest];
   }
 
-  /** Brings a copy of the battery's state to the present. */
+  /** Advances a copy of the battery state to the present, in `scratch`. */
   private ask(node: number, battery: BatteryModel): void {
     const at = node * this.stride;
     this.asked.set(this.lines.subarray(at + BATTERY, at + this.stride));
@@ -183,12 +177,11 @@ export class Mortality {
     this.loads.die(node);
     this.settle(node);
     this.lines[node * this.stride + PHASE] = DOWN;
-    // A whole step at least, in which all that was under way when it went down has come to its end.
+    // Wait at least one full step, so that all activity from before the shutdown has ended.
     const steadyUs = sunlight.steadyUs(nowUs);
     this.schedule(node, steadyUs + sunlight.steadyUs(nowUs + steadyUs));
   }
 
-  /** Boots a node that was down, where its battery has charge enough. */
   private lookAtSun(node: number): void {
     const sunlight = this.sunOf(node)!;
     if (sunlight.isReady(this.lines, node * this.stride + BATTERY)) {
@@ -206,7 +199,7 @@ export class Mortality {
     return remainingC < EMPTY_C || this.leftS(node, battery) * US_PER_S < 1;
   }
 
-  /** Seconds until the battery is empty under the present load, and the present sun. */
+  /** Time to empty at the present load and solar current. */
   private leftS(node: number, battery: BatteryModel): number {
     const sunA = this.sunOf(node)?.currentA(this.kernel.nowUs) ?? 0;
     const currentA = this.loads.currentA(node);
@@ -222,7 +215,7 @@ export class Mortality {
       this.lines[at + PHASE] = atLeastS > NEAR_S ? FAR : NEAR;
       if (atLeastS > NEAR_S) {
         const isScheduled = this.schedule(node, Math.floor(atLeastS * US_PER_S));
-        // A panel's charge depends on when it flowed.
+        // With a panel, the timing of loads matters, so they stay tracked.
         if (!isScheduled && this.sunOf(node) === undefined) this.lines[at + PHASE] = SAFE;
         return;
       }
@@ -231,7 +224,7 @@ export class Mortality {
     this.predict(node, battery);
   }
 
-  /** Death is always an event of its own, so that no node dies in the middle of what it is doing. */
+  /** Death is always a separate event, so no node dies in the middle of a handler. */
   private predict(node: number, battery: BatteryModel): void {
     const leftUs = Math.ceil(this.leftS(node, battery) * US_PER_S);
     const sunnyUs = this.sunOf(node)?.steadyUs(this.kernel.nowUs) ?? Number.POSITIVE_INFINITY;
@@ -239,7 +232,7 @@ export class Mortality {
     this.schedule(node, Math.min(leftUs, sunnyUs, loadedUs));
   }
 
-  /** @returns whether that is within the run */
+  /** @returns whether the check falls within the run */
   private schedule(node: number, afterUs: number): boolean {
     const at = node * this.stride + EVENT;
     this.kernel.cancelIn(this.lines, at);
@@ -248,7 +241,7 @@ export class Mortality {
     return isInRun;
   }
 
-  /** Reads what the node has drawn up to the present. */
+  /** Updates `reading` with the charge drawn so far. */
   private read(node: number): void {
     this.reading.atUs = this.kernel.nowUs;
     this.loads.readCharge(node, this.reading);
@@ -260,7 +253,7 @@ export class Mortality {
     this.begin(node);
   }
 
-  /** A stretch begins with what was read. Where a booking took charge back, less is drawn until that is made up for. */
+  /** Starts a stretch at the current reading. If a booking reduced the total, less is drawn until that is offset. */
   private begin(node: number): void {
     const { atUs, chargeC } = this.reading;
     const { lines } = this;
@@ -273,8 +266,8 @@ export class Mortality {
   }
 
   /**
-   * Makes a battery's state that of when it was read: after a stretch of changing loads, and one of the load that flows now. In each its
-   * charge is drawn evenly; what is booked at one instant, within 1 µs.
+   * Advances a battery state to the current reading: first the stretch of changing loads, then the present load, each at constant current.
+   * An instantaneous booking is drawn within 1 µs.
    */
   private advance(node: number, battery: BatteryModel, states: Float64Array, at: number): void {
     const { load, reading, lines } = this;

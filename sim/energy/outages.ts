@@ -1,11 +1,10 @@
-/** When nodes were down for a while: the sun had still to charge their empty batteries, or a fault kept them down. */
+/** Log of temporary node outages, caused by faults or by an empty battery awaiting solar charge. */
 
-/** One such time, µs of the run. */
 export interface Outage {
   readonly fromUs: number;
   /** `Infinity` while it lasts. */
   toUs: number;
-  /** Whether the battery was empty; else a fault kept the node down. */
+  /** True for an empty battery, false for a fault. */
   readonly isEmpty: boolean;
 }
 
@@ -18,18 +17,18 @@ export class Outages {
     outages.push({ fromUs: atUs, toUs: Number.POSITIVE_INFINITY, isEmpty });
   }
 
-  /** The node is up again, if it was down. */
+  /** Closes the node's open outage, if any. */
   end(node: number, atUs: number): void {
     const last = this.of(node).at(-1);
     if (last?.toUs === Number.POSITIVE_INFINITY) last.toUs = atUs;
   }
 
-  /** In the order of time. */
+  /** A node's outages in time order. */
   of(node: number): Outage[] {
     return this.ofNode.get(node) ?? [];
   }
 
-  /** For how long a node was down before an instant, µs. */
+  /** A node's total downtime before `untilUs`. */
   lastedUs(node: number, untilUs: number): number {
     return this.of(node).reduce(
       (sum, { fromUs, toUs }) => sum + Math.min(toUs, untilUs) - Math.min(fromUs, untilUs),

@@ -1,13 +1,9 @@
-/**
- * What the parts beside processor and radio draw. Like a sample's computation, this is a closed form of the time for which a node
- * was up and the number of its samples: it needs no events.
- */
+/** Charge drawn by peripherals. It is a closed form of a node's uptime and sample count, so it needs no events. */
 
 import type { Draw, SampleDraw } from "../../models/part/part.ts";
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { US_PER_S } from "../base/units.ts";
 
-/** A node as far as its parts need it. */
 export interface Equipped {
   readonly parts?: readonly Draw[] | undefined;
   readonly sensor: SensorSeries | undefined;
@@ -17,12 +13,12 @@ export class Parts {
   private readonly nodes: readonly Equipped[];
   private readonly upUs: (node: number, atUs: number) => number;
   private readonly steadyA: Float64Array;
-  /** What samples before the last boot drew, C. */
+  /** Charge of the samples before the last boot. */
   private readonly earlierC: Float64Array;
-  /** The first sample since the last boot, or `Infinity` while a node is down. */
+  /** Index of the first sample since the last boot; `Infinity` while the node is down. */
   private readonly firstOrdinal: Float64Array;
 
-  /** @param upUs for how long a node had been up by an instant, µs */
+  /** @param upUs a node's total uptime at a given time */
   constructor(nodes: readonly Equipped[], upUs: (node: number, atUs: number) => number) {
     this.nodes = nodes;
     this.upUs = upUs;
@@ -31,7 +27,7 @@ export class Parts {
     this.firstOrdinal = new Float64Array(nodes.length).fill(Number.POSITIVE_INFINITY);
   }
 
-  /** The parts of these nodes; `undefined` where none has any, so that batteries need not ask. */
+  /** Returns `undefined` if no node has peripherals, so that batteries can skip them. */
   static of(nodes: readonly Equipped[], upUs: (node: number, atUs: number) => number): Parts | undefined {
     return nodes.some(({ parts = [] }) => parts.length > 0) ? new Parts(nodes, upUs) : undefined;
   }
@@ -45,23 +41,22 @@ export class Parts {
     this.firstOrdinal[node] = Number.POSITIVE_INFINITY;
   }
 
-  /** Charge drawn up to an instant not after the present, C. Pure. */
+  /** Charge drawn up to `atUs`, which must not be in the future. Pure. */
   drawnC(node: number, atUs: number): number {
     return (this.upUs(node, atUs) * this.steadyA[node]) / US_PER_S + this.samplesC(node, atUs);
   }
 
-  /** The current that flows at an instant, a sample of that instant included, A. Pure. */
+  /** The current at `atUs`, including a sample taken then. Pure. */
   currentA(node: number, atUs: number): number {
     const sinceUs = this.sinceSampleUs(node, atUs + 1) - 1;
     return this.sum(node, this.steadyA[node], ({ currentA, lastsUs }) => (sinceUs < lastsUs ? currentA : 0));
   }
 
-  /** The largest current that can flow, A. */
   largestCurrentA(node: number): number {
     return this.sum(node, this.steadyA[node], ({ currentA }) => currentA);
   }
 
-  /** For how long the current stays as it is from an instant on, µs: until a part is done, or the next sample. */
+  /** Time until the current next changes: the end of a pulse, or the next sample. */
   steadyUs(node: number, atUs: number): number {
     const { sensor, parts = [] } = this.nodes[node];
     if (sensor === undefined || !parts.some(({ sample }) => sample !== undefined)) return Number.POSITIVE_INFINITY;
@@ -74,7 +69,7 @@ export class Parts {
     return steadyUs;
   }
 
-  /** What all samples drew up to an instant, C: each in full, less what the last has still to draw. */
+  /** Charge of all samples so far, minus the part of the last pulse still to come. */
   private samplesC(node: number, atUs: number): number {
     const { sensor } = this.nodes[node];
     if (sensor === undefined) return 0;
@@ -86,7 +81,7 @@ export class Parts {
     });
   }
 
-  /** How long before an instant the last sample was taken since the boot, µs; `Infinity` where there is none. */
+  /** Time since the last sample after the boot; `Infinity` if there is none. */
   private sinceSampleUs(node: number, atUs: number): number {
     const { sensor } = this.nodes[node];
     const before = sensor?.countBefore(atUs) ?? 0;

@@ -1,13 +1,13 @@
 /** How closely a node's battery is followed. */
 
-/** A fault keeps the node down: its battery gives nothing, and gets nothing. */
+/** Tracking phases of a battery. `OFF`: a fault keeps the node down, with no discharge and no charging. */
 export const OFF = -1;
-/** It has not had power yet. */
+/** Not yet booted. */
 export const UNPOWERED = 0;
 export const FAR = 1;
-/** Near its end every change of load counts. */
+/** Near depletion: every load change is tracked. */
 export const NEAR = 2;
-/** Its battery is empty, and the sun charges it. */
+/** Empty, and being charged by a panel. */
 export const DOWN = 3;
-/** Its battery outlasts the run at the largest current: what it has drawn is read when somebody asks. */
+/** Outlasts the run even at the maximum current, so it is evaluated only on demand. */
 export const SAFE = 4;

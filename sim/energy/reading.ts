@@ -1,13 +1,13 @@
 /**
- * What a node had drawn by an instant, as its processor and its ledger fill it in. One object serves many readings: batteries
- * ask at each change of load, and doubles that pass from function to function are allocated.
+ * A node's CPU time and charge at an instant. It is a reused out-parameter, because it is read at every load change and doubles passed
+ * between functions would be boxed.
  */
 export class Reading {
-  // Fractions at first, so that the engine lays them out as doubles for good.
-  /** The instant, µs. Set by whoever asks. */
+  // Initial values are fractional, so that V8 stores the fields as doubles.
+  /** Set by the caller. */
   atUs = 0.5;
-  /** How long the processor had computed by then, beside what is booked, µs. */
+  /** CPU time not booked in the ledger. */
   busyUs = 0.5;
-  /** What all of the chip had drawn by then, C. */
+  /** Total charge drawn. */
   chargeC = 0.5;
 }

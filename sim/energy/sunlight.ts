@@ -1,4 +1,4 @@
-/** A battery in the sun: the panel charges it, step by step, while its node draws from it. */
+/** Combines a panel's charging current with a node's load on its battery, step by step. */
 
 import type { BatteryModel, Load } from "../../models/battery/battery.ts";
 import type { Panel } from "../../models/solar/panel.ts";
@@ -8,8 +8,8 @@ import type { Powered } from "./loads.ts";
 export class Sunlight {
   private readonly panel: Panel;
   private readonly battery: BatteryModel;
-  private readonly part: Load = { currentA: 0.5, durationS: 0.5 }; // fractions at first: see Reading
-  /** Charge that the battery had left at the lowest point of the last {@link draw}, C; `Infinity` where it was only charged. */
+  private readonly part: Load = { currentA: 0.5, durationS: 0.5 }; // fractional, so that V8 stores doubles
+  /** Minimum remaining charge during the last {@link draw}; `Infinity` if it only charged. */
   lowestC = Number.POSITIVE_INFINITY;
 
   constructor(panel: Panel, battery: BatteryModel) {
@@ -17,24 +17,24 @@ export class Sunlight {
     this.battery = battery;
   }
 
-  /** What the panel gives at an instant of the run, A. */
+  /** The panel's current at `atUs`. */
   currentA(atUs: number): number {
     return this.panel.currentA(Math.floor(atUs / this.panel.stepUs));
   }
 
-  /** From an instant on, how long the panel's current stays as it is, µs. */
+  /** Time until the panel's current next changes. */
   steadyUs(atUs: number): number {
     return this.panel.stepUs - (atUs % this.panel.stepUs);
   }
 
-  /** Whether an emptied battery can carry its node again. */
+  /** Whether a depleted battery has enough charge to restart its node. */
   isReady(states: Float64Array, at: number): boolean {
     return this.battery.readyShare(states, at) >= this.panel.restart;
   }
 
   /**
-   * Draws a load from an instant on. Where the panel gives more, the rest charges the battery.
-   * @returns what the panel gave that was of use, C
+   * Applies a load starting at `fromUs`; any solar surplus charges the battery.
+   * @returns the solar charge that was used, C
    */
   draw(states: Float64Array, at: number, { currentA, durationS }: Readonly<Load>, fromUs: number): number {
     const { battery, part } = this;
@@ -60,7 +60,7 @@ export class Sunlight {
   }
 }
 
-/** The sun on a node's panel; `undefined` without one. */
+/** Creates a node's charger; `undefined` without a battery and panel. */
 export function sunlightOf({ battery, panel }: Powered): Sunlight | undefined {
   return battery === undefined || panel === undefined ? undefined : new Sunlight(panel, battery);
 }

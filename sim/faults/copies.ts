@@ -1,14 +1,14 @@
-/** Whether protocols notice frames that come again: those that they drop as copies change nothing for them. */
+/** Detects whether frames duplicated by faults affect a protocol, or are all dropped as duplicates. */
 import type { Fact } from "../host.ts";
 import type { Observer } from "../observer.ts";
 import { faultsOf, type WorldFault } from "./fault.ts";
 
 export class Copies implements Observer {
-  /** Faults of which a frame came that was not dropped so. */
+  /** Faults with at least one frame that was not dropped. */
   readonly noticed = new Set<WorldFault>();
   private dropped = 0;
 
-  /** `undefined` where no fault repeats frames. */
+  /** Returns `undefined` if no fault repeats frames. */
   static of(faults: readonly WorldFault[] | undefined): Copies | undefined {
     const repeating = faultsOf(faults, "replay").length + faultsOf(faults, "arrivals").length;
     return repeating === 0 ? undefined : new Copies();
@@ -18,7 +18,7 @@ export class Copies implements Observer {
     if (fact === "duplicate") this.dropped++;
   }
 
-  /** Hands over a frame that comes again, because of a fault. */
+  /** Delivers a frame that a fault duplicated, and records whether it was dropped. */
   handOver(fault: WorldFault, handOver: () => void): void {
     const before = this.dropped;
     handOver();
@@ -26,7 +26,7 @@ export class Copies implements Observer {
   }
 }
 
-/** Whether it does no more than repeat frames. */
+/** Whether a fault's only effect is to repeat frames. */
 export function isOfCopies(fault: WorldFault): boolean {
   return fault.kind === "replay" || (fault.kind === "arrivals" && fault.lateUs === 0);
 }

@@ -1,23 +1,23 @@
-/** The faults of a kind that hold now, found without a look at all others. */
+/** Tracks the currently active faults of one kind, without scanning all faults. */
 import type { Kernel } from "../kernel/kernel.ts";
 import type { Lasting } from "./fault.ts";
 
-/** A fault, and what each node is to it: 0 where it has nothing to do with it. */
+/** A fault with each node's role in it; 0 means unaffected. */
 export interface Current<F> {
   readonly fault: F;
   readonly sides: Uint8Array;
 }
 
 interface More<F> {
-  /** So long after its end a fault is still in the list, µs; left out: not at all. */
+  /** How long a fault stays listed after its end. Default: 0. */
   readonly lingersUs?: number;
-  /** Told of each fault as it leaves the list, or would, had anybody looked before. */
+  /** Called when a fault leaves the list, even if it was never queried while active. */
   readonly ended?: (fault: F) => void;
 }
 
 const NONE: readonly Current<never>[] = [];
 
-/** Marks the nodes that a fault strikes. */
+/** Returns a mask of the nodes that a fault affects. */
 export function sidesOfStruck({ nodes }: Lasting, count: number): Uint8Array {
   const sides = new Uint8Array(count);
   for (const node of nodes) sides[node] = 1;
@@ -30,13 +30,13 @@ export class CurrentFaults<F extends Lasting> {
   private readonly sidesOf: (fault: F) => Uint8Array;
   private readonly lingersUs: number;
   private readonly ended: ((fault: F) => void) | undefined;
-  /** How many of them have begun. */
+  /** Number of faults that have started. */
   private begun = 0;
-  /** When the next begins, or one that is known is to be forgotten, µs. */
+  /** When the next fault starts or an active one expires. */
   private changeUs: number;
   private known: readonly Current<F>[] = [];
 
-  /** @param faults in the order of time */
+  /** @param faults in time order */
   constructor(
     faults: readonly F[],
     clock: Pick<Kernel, "nowUs">,
@@ -51,13 +51,13 @@ export class CurrentFaults<F extends Lasting> {
     this.changeUs = faults.length > 0 ? faults[0].atUs : Number.POSITIVE_INFINITY;
   }
 
-  /** In the order of time. */
+  /** The active faults, in time order. */
   now(): readonly Current<F>[] {
     if (this.clock.nowUs >= this.changeUs) this.look();
     return this.known;
   }
 
-  /** Those that strike a node. Allocates nothing where none does. */
+  /** The active faults that affect a node. Allocates nothing if there are none. */
   at(node: number): readonly Current<F>[] {
     const current = this.now();
     for (const { sides } of current) if (sides[node] !== 0) return current.filter((one) => one.sides[node] !== 0);

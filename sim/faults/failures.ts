@@ -1,31 +1,30 @@
-/** Takes nodes down and brings them up again, as a world's faults say. */
+/** Takes nodes down and restarts them according to the injected faults. */
 import type { PlainData } from "../host.ts";
 import type { ComesUp, GoesDown, PowerFault, WorldFault } from "./fault.ts";
 
-/** What faults do to nodes. */
+/** The node operations that faults need. */
 export interface Failing {
   isUp(node: number): boolean;
-  /** The state of a node's protocol. */
+  /** A snapshot of the node's protocol state. */
   memoryOf(node: number): PlainData;
-  /** What is left of such a state without memory; `undefined`: nothing. */
+  /** The part of a state that survives memory loss, if any. */
   storedOf(memory: PlainData): PlainData | undefined;
   powerDown(node: number, isForGood: boolean): void;
-  /** @param memory left out: the protocol begins as after its first boot */
+  /** @param memory state to restore; omitted for a cold start */
   boot(node: number, memory?: PlainData): void;
 }
 
-/** A node that faults keep down. */
 interface Down {
-  /** Those that do. */
+  /** The faults that keep the node down. */
   faults: readonly GoesDown[];
-  /** The state in which it went down; `undefined`: it was not up then. */
+  /** Its state when it went down; `undefined` if it was not up. */
   readonly memory: PlainData | undefined;
-  /** It was to boot for the first time meanwhile. */
+  /** Whether its first boot fell into the outage. */
   isAwaited: boolean;
 }
 
 export class Failures {
-  /** Faults of all kinds that have changed anything; one that is over while another still keeps its node down does not. */
+  /** Faults of any kind that had an effect. One that ends while another still keeps its node down does not count. */
   readonly felt = new Set<WorldFault>();
   readonly #nodes: Failing;
   readonly #down = new Map<number, Down>();
@@ -39,7 +38,7 @@ export class Failures {
     else this.#comesUp(fault);
   }
 
-  /** Whether a node's first boot has to wait until its faults are over. It then follows by itself. */
+  /** Whether a node's first boot must wait for its faults to end. If so, it follows automatically. */
   keepsDown(node: number): boolean {
     const down = this.#down.get(node);
     if (down === undefined) return false;
@@ -76,7 +75,7 @@ export class Failures {
     } else if (down.isAwaited) this.#nodes.boot(node);
   }
 
-  /** The node would boot now, were it not for the one that keeps it down longest. */
+  /** Attributes the prevented boot to the fault that ends last. */
   #feelLongest({ faults }: Down): void {
     this.felt.add(faults.reduce((longest, fault) => (untilUs(fault) > untilUs(longest) ? fault : longest)));
   }

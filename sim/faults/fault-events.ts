@@ -1,29 +1,28 @@
-/** Faults as they happen: what of them changes a node or its network at an instant, and their rows in a trace. */
+/** Scheduled fault events, which change a node or the network at an instant, and their trace rows. */
 import { NO_ROW, NOBODY, type Trace } from "../trace/trace.ts";
 import type { Failures } from "./failures.ts";
 import { isOfPower, type WorldFault } from "./fault.ts";
 
-/** Kinds of row are these and the fault's name. */
+/** Prefixes of the trace row kinds. */
 const BEGINS = "fault begins: ";
 const ENDS = "fault ends: ";
 
-/** Something about a fault happens at an instant. */
+/** The start or end of a fault. */
 export interface FaultEvent {
   readonly fault: WorldFault;
-  /** Whether it is over; else it begins. */
   readonly isOver: boolean;
 }
 
 export interface FaultEventsParts {
   readonly failures: Failures;
-  /** Nodes join the network. */
+  /** Called when nodes join the network. */
   readonly joined: () => void;
   readonly spec: { readonly trace?: Trace | undefined };
 }
 
 /**
- * What is to happen at its instant. All other faults are looked up by those whom they strike, and happen only in a trace.
- * @param isTraced whether there is one
+ * Returns the events to schedule: power and join faults. Other faults are polled by the components that they affect, and get events only in
+ * a traced run.
  */
 export function eventsOf(
   faults: readonly WorldFault[],
@@ -39,7 +38,7 @@ export function eventsOf(
   });
 }
 
-/** Lets it happen. A trace gets a row for each node that is struck, to which is due what follows at once. */
+/** Applies a fault event. A trace gets one row per affected node, recorded as the cause of the immediate effects. */
 export function happen(
   { fault, isOver }: FaultEvent,
   atUs: number,
@@ -59,12 +58,12 @@ export function happen(
   if (trace !== undefined) trace.current = NO_ROW;
 }
 
-/** Whether this kind of row is about a fault. */
+/** Whether a trace row kind is that of a fault. */
 export function isFaultRow(kind: string): boolean {
   return kind.startsWith(BEGINS) || kind.startsWith(ENDS);
 }
 
-/** As scenarios call it. */
+/** Returns a fault's name as written in scenarios. */
 export function nameOf(fault: WorldFault): string {
   switch (fault.kind) {
     case "up":

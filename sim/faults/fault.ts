@@ -1,101 +1,101 @@
-/** What goes wrong in a world, the same for every protocol: known before the run, and drawn by none of its nodes. */
+/** Types of injected faults. They are fixed before the run, and identical for every protocol. */
 
-/** A node goes down: it hears, measures and draws nothing until it comes up again. */
+/** A node goes down: it neither receives, samples nor draws current until it restarts. */
 export interface GoesDown {
   readonly kind: "down";
-  /** µs of the run; a fault comes before any event of its instant. */
+  /** A fault applies before all events at its instant. */
   readonly atUs: number;
   readonly node: number;
-  /** Whether it never comes up again: its battery is gone, or the node itself. */
+  /** Whether the failure is permanent. */
   readonly isForGood: boolean;
-  /** When what took it down is over, µs of the run; left out: not within the run. */
+  /** End of the fault, if within the run. */
   readonly untilUs?: number;
 }
 
-/** What took a node down is over. It boots, unless something else keeps it down. */
+/** The end of a node failure. The node boots unless another fault keeps it down. */
 export interface ComesUp {
   readonly kind: "up";
   readonly atUs: number;
   readonly node: number;
-  /** Whether its protocol goes on in the state in which it was; else it begins as after its first boot. */
+  /** Whether the protocol resumes its previous state instead of starting cold. */
   readonly keepsMemory: boolean;
 }
 
-/** What lasts for a time, at some nodes. */
+/** A fault that affects some nodes for a time interval. */
 export interface Lasting {
   readonly atUs: number;
-  /** µs of the run, or `Infinity`. */
+  /** May be `Infinity`. */
   readonly untilUs: number;
   readonly nodes: readonly number[];
 }
 
-/** Links lose frames, whatever these are: acknowledgements, too. */
+/** Links lose frames of every kind, including ACKs. */
 export interface LosesFrames extends Lasting {
   readonly kind: "loss";
-  /** The other ends of the links: all nodes, all but those struck, or these. */
+  /** The far ends of the links: all nodes, all unaffected nodes, or those listed. */
   readonly others: "all" | "rest" | readonly number[];
-  /** Which frames are lost: those to the nodes struck, or those from them. */
+  /** Whether frames to, and from, the affected nodes are lost. */
   readonly isInwards: boolean;
   readonly isOutwards: boolean;
-  /** The share of frames that are lost, 0 to 1. */
+  /** Loss probability. */
   readonly share: number;
 }
 
 /** Frames arrive twice, or late. */
 export interface SpoilsArrivals extends Lasting {
   readonly kind: "arrivals";
-  /** By how much they are late, µs; 0: they come twice. */
+  /** Extra delay; 0 means duplication. */
   readonly lateUs: number;
-  /** The share of frames that it strikes, 0 to 1. */
+  /** Fraction of frames affected. */
   readonly share: number;
 }
 
-/** Sensors tell something else than the truth. */
+/** Sensors deviate from the ground truth. */
 export interface MeasuresWrongly extends Lasting {
   readonly kind: "sensor";
-  /** They go on telling what they told last; the rest is then left aside. */
+  /** Repeats the last value; the other fields are then ignored. */
   readonly isStuck: boolean;
-  /** Factor of their values, and what is added to them, once `withinUs` have passed: both grow evenly until then. */
+  /** Gain and offset, which ramp up linearly over `withinUs`. */
   readonly gain: number;
   readonly offset: number;
   readonly withinUs: number;
-  /** Standard deviation of what is added to each sample by chance. */
+  /** Standard deviation of additive noise. */
   readonly noise: number;
 }
 
-/** Clocks show a wrong time; afterwards they are set right. */
+/** Clocks show a wrong time, and are corrected afterwards. */
 export interface RunsWrongly extends Lasting {
   readonly kind: "clock";
-  /** By how much they are ahead at once, µs; below 0: behind. */
+  /** Initial offset; negative if behind. */
   readonly aheadUs: number;
-  /** By how much they run faster than usual, parts per million. */
+  /** Additional drift. */
   readonly driftPpm: number;
 }
 
-/** Nodes send frames that nobody understands. */
+/** Nodes send garbage frames. */
 export interface Babbles extends Lasting {
   readonly kind: "babble";
-  /** Time between two of them, µs. */
+  /** Interval between frames. */
   readonly everyUs: number;
 }
 
-/** Nodes send again what they sent or heard long ago. */
+/** Nodes replay frames that they sent or received earlier. */
 export interface Replays extends Lasting {
   readonly kind: "replay";
-  /** Time between two such frames, µs. */
+  /** Interval between frames. */
   readonly everyUs: number;
-  /** How old they are at least, µs. */
+  /** Minimum age of a replayed frame. */
   readonly ageUs: number;
 }
 
-/** Nodes read wrong bytes in what arrives, which nothing below their protocol tells. */
+/** Received messages are corrupted, undetected by the layers below the protocol. */
 export interface ChangesBytes extends Lasting {
   readonly kind: "corrupt";
-  /** The share of messages that it strikes, 0 to 1. */
+  /** Fraction of messages affected. */
   readonly share: number;
 }
 
-/** Nodes join the network: they boot then for the first time, and nobody's way led through them before. */
+/** Nodes join the network: they boot for the first time, and no route used them before. */
 export interface Joins extends Lasting {
   readonly kind: "join";
 }
@@ -112,12 +112,12 @@ export type WorldFault =
   | Babbles
   | Replays;
 
-/** Whether it takes a node down, or brings one up. All others are looked up by those whom they strike. */
+/** Whether a fault takes a node down or up. All others are polled by the components that they affect. */
 export function isOfPower(fault: WorldFault): fault is PowerFault {
   return fault.kind === "down" || fault.kind === "up";
 }
 
-/** The faults of one kind, in the order of time. */
+/** Returns the faults of one kind, in time order. */
 export function faultsOf<K extends WorldFault["kind"]>(
   faults: readonly WorldFault[] | undefined,
   kind: K,

@@ -1,4 +1,6 @@
-/** What nodes measure while their sensors are wrong. The truth stays in the world's description, and beliefs are judged by it. */
+/**
+ * Applies sensor faults to the series that nodes read. The world specification keeps the ground truth, against which estimates are scored.
+ */
 
 import type { SensorSeries } from "../../models/sensor/sensor.ts";
 import { deriveKey, deriveKeyFrom, type Key, keyOf, normal } from "../base/chance.ts";
@@ -7,10 +9,9 @@ import { faultsOf, type MeasuresWrongly, type WorldFault } from "./fault.ts";
 
 const TWO_POW_32 = 4294967296;
 
-/** What nodes see of a series. */
+/** The part of a series that nodes can read. */
 export type Measured = Pick<SensorSeries, "count" | "timeUs" | "countBefore" | "read">;
 
-/** A node that measures. */
 export interface Measuring {
   readonly name: string;
   readonly sensor: SensorSeries | undefined;
@@ -22,7 +23,10 @@ interface World {
   readonly faults?: readonly WorldFault[];
 }
 
-/** The nodes with what they measure; the world's own where no sensor is ever wrong. @param felt gets the faults that change a sample */
+/**
+ * Returns the nodes with their faulty series; unchanged without sensor faults.
+ * @param effectiveFaults collects the faults that alter a sample
+ */
 export function measuredBy(
   { seed, nodes, faults }: World,
   felt: Set<WorldFault>,
@@ -39,13 +43,13 @@ export function measuredBy(
   });
 }
 
-/** Pure, as any series: reading twice gives the same. */
+/** Reads are pure, as for any series. */
 class WrongSeries implements Measured {
   readonly count: number;
   private readonly truth: SensorSeries;
   private readonly key: Key;
   private readonly felt: Set<WorldFault>;
-  /** Faults with the samples that each strikes, from the first up to the end. */
+  /** Each fault with its samples [first, end). */
   private readonly struck: readonly { readonly fault: MeasuresWrongly; readonly first: number; readonly end: number }[];
   private readonly value = new Float64Array(1);
   private readonly label = new Uint8Array(1);
@@ -80,7 +84,7 @@ class WrongSeries implements Measured {
         const i = ordinal - from;
         const before = values[i];
         values[i] = fault.isStuck ? this.value[0] : this.wrong(fault, ordinal, before);
-        // Encoders that know the truth would see through it otherwise.
+        // Otherwise an oracle encoder would see through the fault.
         if (fault.isStuck) labels[i] = this.label[0];
         if (values[i] !== before) this.felt.add(fault);
       }
@@ -93,7 +97,7 @@ class WrongSeries implements Measured {
     return value * (1 + (gain - 1) * grown) + offset * grown + (noise === 0 ? 0 : noise * this.normal(atUs, ordinal));
   }
 
-  /** Each fault has draws of its own. */
+  /** Each fault has its own RNG stream. */
   private normal(atUs: number, ordinal: number): number {
     const key = deriveKeyFrom(this.key, { k0: atUs | 0, k1: (atUs / TWO_POW_32) | 0 });
     return normal(key, ordinal);

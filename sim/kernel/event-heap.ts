@@ -1,14 +1,14 @@
 /**
- * Events by time: a 4-ary heap whose keys lie beside the slots of their records, which are read only where times tie.
- * Safe under any load, and the faster the fewer it holds: the queue keeps few in it.
+ * 4-ary min-heap of events. Times are stored beside the slots, so records are read only on ties. It handles any load but is fastest when
+ * small, so the queue keeps few events in it.
  */
 import type { EventRecords } from "./event-records.ts";
 
 export class EventHeap {
   size = 0;
-  /** The first time is that of the next event, µs, or `Infinity` where there is none. */
+  /** `times[0]` is the time of the next event, or `Infinity` if empty. */
   times = new Float64Array(64).fill(Number.POSITIVE_INFINITY);
-  /** The first slot is that of the next event. */
+  /** `slots[0]` is the next event. */
   slots = new Int32Array(64);
   private readonly records: EventRecords;
 
@@ -38,7 +38,7 @@ export class EventHeap {
     slots[index] = slot;
   }
 
-  /** Takes the next event out; its slot is then no longer in the heap, and not yet free. */
+  /** Removes the next event and returns its slot, without freeing it. */
   remove(): number {
     const { times, slots } = this;
     const top = slots[0];
@@ -48,7 +48,7 @@ export class EventHeap {
     return top;
   }
 
-  /** Fills the hole at the top with the entry that lies behind the last. */
+  /** Fills the hole at the root with the former last entry. */
   private sink(size: number): void {
     const { times, slots, records } = this;
     const timeUs = times[size];

@@ -1,35 +1,32 @@
 /**
- * The pending events, ordered by (time, node, the order in which that node's events were scheduled).
- *
- * A ring of buckets of equal width holds what is due within its reach. When all that was due before is fired, the next 32
- * buckets that hold anything are opened and sorted into a run. What is scheduled for a time before the ring's begin is sorted
- * into that run, what is due beyond its reach lies in a heap. Whatever the width, the order is that of the events: the width
- * only decides how much work that is, and follows the load (see {@link EventQueue.tune}).
- *
- * Records, ring and queue are one object in three classes, one upon the other.
+ * Calendar queue of pending events, ordered by (time, node, scheduling order).
+ * A ring of equal-width buckets holds the near future. When all earlier events have fired, the next non-empty group of 32 buckets is opened
+ * and sorted into a run. Events due before the ring's start are inserted into that run; events beyond its end go to a heap. The bucket
+ * width affects only speed, never order, and adapts to the load ({@link EventQueue.tune}).
+ * Records, ring and queue are one object, layered as three classes.
  */
 import type { EventHandle } from "./event-records.ts";
 import { EventRing, RUN } from "./event-ring.ts";
 
 export type { EventHandle } from "./event-records.ts";
 
-/** Buckets for each record that there is room for: more of them as long as they are few enough for the faster caches. */
+/** Buckets per record of capacity; small queues get more, as long as they fit the faster CPU caches. */
 const BUCKETS_PER_RECORD = 4;
 const BUCKETS_PER_RECORD_OF_FEW = 8;
 const BUCKETS_OF_FEW = 65536;
 const FEWEST_BUCKETS = 64;
 const FIRST_WIDTH_US = 256;
 const WIDEST_US = 1099511627776; // 2^40
-/** Events between two looks at the width, for each record that there is room for. */
+/** Events between two tunings of the width, per record of capacity. */
 const LOOK_EVERY = 4;
-/** So many empty words for each event are too many; from twice as many on it is not waited for the next look. */
+/** Limit on empty bitmap words scanned per event; twice this triggers tuning early. */
 const EMPTY_PER_EVENT = 2;
-/** Looks that find a width wrong again and again come up to this much more seldom. */
+/** Repeated width changes lengthen the tuning interval by up to this factor. */
 const MOST_PATIENT = 32;
-/** However patient: half of what {@link EventQueue.order} can tell apart from its past. */
+/** Half the range of differences that the wrapping {@link EventQueue.order} can represent. */
 const LOOK_AT_LATEST = 1073741824;
 const COMPACT_FROM = 1024;
-/** Events that are put into their buckets together. */
+/** Number of events put into their buckets at once. */
 const ARRIVALS = 32;
 const NONE = -1;
 
@@ -38,7 +35,7 @@ export class EventQueue extends EventRing {
   private lookAfter = 0;
   private patience = 1;
   private beyond = 0;
-  /** Slots of events not yet put into their buckets, none of which is due before the ring. */
+  /** Slots of events not yet in their buckets; none is due before the ring. */
   private readonly arrivals = new Int32Array(ARRIVALS);
   private arrived = 0;
 
@@ -49,12 +46,12 @@ export class EventQueue extends EventRing {
     this.look();
   }
 
-  /** Events pending, cancelled ones not counted. */
+  /** Number of pending events, excluding cancelled ones. */
   get size(): number {
     return this.runEnd - this.runAt + this.heap.size + this.inRing + this.arrived - this.cancelled;
   }
 
-  /** Adds an event, due at the time that {@link dueUs} holds. Returns its slot. */
+  /** Adds an event due at {@link dueUs} and returns its slot. */
   push(node: number, kind: number, a: number, b: number): number {
     const slot = this.write(node, kind, a, b);
     if (this.dueUs < this.limitUs) this.putLate(slot);
@@ -65,7 +62,7 @@ export class EventQueue extends EventRing {
     return slot;
   }
 
-  /** Puts what has arrived where it belongs: several at once, so that the memory fetches their buckets side by side. */
+  /** Inserts events in a batch, so that the cache misses on their buckets overlap. */
   private arrive(): void {
     const { arrivals, arrived } = this;
     for (let index = 0; index < arrived; index++) {
@@ -78,27 +75,27 @@ export class EventQueue extends EventRing {
     this.arrived = 0;
   }
 
-  /** Takes back an event. Returns whether it was still pending. */
+  /** Cancels an event; returns whether it was still pending. */
   cancel(handle: EventHandle): boolean {
     if (!this.mark(handle)) return false;
     if (this.cancelled > COMPACT_FROM && this.cancelled > this.size) this.rebuild(this.widthUs);
     return true;
   }
 
-  /** The slot of the next event, or −1 where none is pending. */
+  /** The slot of the next event, or −1 if there is none. */
   peek(): number {
     const slot = this.run[this.runAt];
     return slot >= 0 && this.timeOf(slot) < this.heap.times[0] && !this.isCancelled(slot) ? slot : this.settle();
   }
 
-  /** Takes out the next event, whose slot {@link peek} gave: it is free then. */
+  /** Removes the next event, as returned by {@link peek}, and frees its slot. */
   pop(slot: number): void {
     if (this.run[this.runAt] === slot) this.runAt++;
     else this.heap.remove();
     this.free(slot);
   }
 
-  /** Finds the next event, freeing the cancelled on the way. */
+  /** Finds the next event, freeing cancelled ones on the way. */
   private settle(): number {
     for (;;) {
       const slot = this.earlier();
@@ -111,7 +108,7 @@ export class EventQueue extends EventRing {
     }
   }
 
-  /** Which is first, what the run holds next or the first of the heap; −1 where neither is due before the ring. */
+  /** The earlier of the run's and the heap's first event; −1 if neither is due before the ring. */
   private earlier(): number {
     const inRun = this.run[this.runAt];
     const inHeap = this.heap.slots[0];
@@ -128,7 +125,7 @@ export class EventQueue extends EventRing {
     if (this.isTimeToLook()) this.tune();
   }
 
-  /** Goes on to the next event, when none is due before the ring. Returns false where there is none. */
+  /** Advances the ring to the next event. Returns false if there is none. */
   private advance(): boolean {
     this.arrive();
     if (this.isTimeToLook()) this.tune();
@@ -140,7 +137,7 @@ export class EventQueue extends EventRing {
     return true;
   }
 
-  /** Sooner where walks over empty buckets cost more than the events: a burst leaves a ring too fine for the calm after it. */
+  /** Early if scanning empty buckets costs more than the events, as when a burst has left the buckets too narrow. */
   private isTimeToLook(): boolean {
     return (
       ((this.order - this.lookedAt) | 0) >= this.lookAfter || this.scanned > this.lookAfter * (2 * EMPTY_PER_EVENT)
@@ -148,8 +145,8 @@ export class EventQueue extends EventRing {
   }
 
   /**
-   * Fits the width of the buckets to the load since the last look: wider where many events fell beyond the reach or the
-   * buckets were mostly empty, narrower where many fell into one. It is patient with loads that want both.
+   * Adapts the bucket width to the recent load: wider if many events overflowed the ring or most buckets were empty, narrower if buckets
+   * were crowded. Backs off if the width oscillates.
    */
   private tune(): void {
     const events = (this.order - this.lookedAt) | 0;
@@ -175,7 +172,7 @@ export class EventQueue extends EventRing {
     this.scanned = 0;
   }
 
-  /** Makes room for twice as many events, and a ring to match, which reaches four times the mean time to go. */
+  /** Doubles the capacity and resizes the ring to span four times the mean time until an event is due. */
   protected override enlarge(): void {
     const { capacity } = this;
     const first = this.firstUs();
@@ -197,7 +194,7 @@ export class EventQueue extends EventRing {
     return first;
   }
 
-  /** Puts all pending events into buckets of a width, a power of two, and forgets the cancelled ones. */
+  /** Redistributes all pending events and frees the cancelled ones. `widthUs` is a power of two. */
   private rebuild(widthUs: number, buckets = this.buckets): void {
     this.reset(buckets, widthUs, this.firstUs());
     this.look();

@@ -1,21 +1,19 @@
 /**
- * The pending events themselves: one record of 32 bytes each, at a slot that it keeps until it fires.
- *
- * A record is one half of a cache line, because with many events pending it is the memory that costs: its time as a
- * double, then node, kind, two integers and its place in the order of scheduling. What follows it in its list lies in an
- * array of its own, so that to walk a list waits for no record. Slots are reused, the last one freed first, so that a hold
- * operation writes where it has just read.
+ * Storage of pending events: one 32-byte record each, in a slot that it keeps until it fires.
+ * With many events, memory access dominates, so a record is half a cache line: time (a double), node, kind, two integers and a sequence
+ * number. List links are in a separate array, so walking a list loads no records. Slots are reused LIFO, so a hold operation writes where
+ * it has just read.
  */
 
-/** Identifies a pending event: its slot and the low bits of its place in the order of scheduling, below 2^53. */
+/** Identifies a pending event by its slot and the low bits of its sequence number; below 2^53. */
 export type EventHandle = number;
 
-/** What an event does: `node` is whom it concerns, `a` and `b` are the 32-bit integers it was scheduled with. */
+/** Handles an event of `node`; `a` and `b` are the 32-bit integers that it was scheduled with. */
 export type EventHandler = (node: number, a: number, b: number) => void;
 
-// Not exported: to the engine what a module exports is no constant, and it would fetch it from memory each time.
-// Shifts and ors instead of products and sums: those cannot leave 32 bits, so that nothing is checked.
-/** Bytes in a record, words of 32 bits and doubles as powers of two, and where in it a field lies; the time takes two words. */
+// These constants are not exported, because V8 would then load them from memory on each use. Shifts and ors replace products and sums, to
+// avoid overflow checks.
+/** Record size, log₂ of its words and doubles, and field offsets in words; the time takes the first two. */
 const BYTES = 32;
 const WORD_BITS = 3;
 const DOUBLE_BITS = 2;
@@ -26,39 +24,39 @@ const B = 5;
 const ORDER = 6;
 const ORDER_HIGH = 7;
 const CANCELLED = 0xffff;
-/** Kinds are below this one. */
+/** Exclusive upper bound of event kinds. */
 export const KIND_LIMIT = CANCELLED;
 /** A handle modulo this is its slot: 2^26 events can be pending at once. */
 const SLOT_LIMIT = 67108864;
-const ORDER_IN_HANDLE = 134217727; // 27 bits: a handle kept for that many schedulings may name the wrong event
+const ORDER_IN_HANDLE = 134217727; // 27 bits: after that many schedulings, a stale handle may match another event
 const END_OF_FREE = -2;
 /**
- * Bytes before the first record: large blocks of glibc begin 16 into a page, and no record is to lie in two lines of the
- * cache. Small blocks, and other allocators, may begin elsewhere: that costs time and nothing else.
+ * Aligns records to cache lines, since glibc's large blocks start 16 bytes into a page. With other allocations, misalignment only costs
+ * speed.
  */
 const PADDING = 48;
 
 export class EventRecords {
   /** All fields, eight words a slot. */
   private words = new Int32Array(0);
-  /** The same memory, for the times. */
+  /** View of the same memory, for the times. */
   private times = new Float64Array(0);
-  /** Of pending events the next of the same bucket, else −1; below −1 where the slot is free. */
+  /** The next slot in the same bucket, or −1; below −1 for free slots. */
   protected links = new Int32Array(0);
   capacity = 0;
-  /** Records that are cancelled and still hold their slot. */
+  /** Number of cancelled records that still hold a slot. */
   cancelled = 0;
-  /** Events scheduled so far, modulo 2^32, as a signed word. */
+  /** Sequence number: events scheduled so far, as a wrapping signed 32-bit integer. */
   order = 0;
-  /** Holds the time of the next {@link write}: a double passed to a function that is not inlined would be allocated. */
-  dueUs = 0.5; // a fraction at first, so that the engine lays it out as a double for good
+  /** Time argument of the next {@link write}; a double passed to a non-inlined function would be boxed. */
+  dueUs = 0.5; // fractional, so that V8 stores the field as a double from the start
   private orderHigh = 0;
   private freeLink = END_OF_FREE;
   private readonly tieKey: number | undefined;
 
   /**
-   * @param capacity records to make room for at first
-   * @param tieKey where given, simultaneous events of different nodes fire in an order drawn from it
+   * @param capacity initial number of records
+   * @param tieKey if given, seeds a shuffled order of simultaneous events of different nodes
    */
   constructor(capacity: number, tieKey?: number) {
     const memory = new ArrayBuffer(PADDING + capacity * BYTES);
@@ -69,7 +67,7 @@ export class EventRecords {
     this.freeFrom(capacity);
   }
 
-  /** Writes an event, due at {@link dueUs}, into a free slot, whose number it returns; its link is −1. */
+  /** Writes an event due at {@link dueUs} into a free slot and returns the slot. */
   write(node: number, kind: number, a: number, b: number): number {
     if (this.freeLink === END_OF_FREE) this.enlarge();
     const { words, links, order } = this;
@@ -95,7 +93,6 @@ export class EventRecords {
     this.freeLink = END_OF_FREE - 1 - slot;
   }
 
-  /** When the event is due, µs. */
   timeOf(slot: number): number {
     return this.times[slot << DOUBLE_BITS];
   }
@@ -131,17 +128,16 @@ export class EventRecords {
     return this.words[(slot << WORD_BITS) | KIND] === CANCELLED;
   }
 
-  /** Names the event that is now in a slot. */
+  /** The handle of the event now in a slot. */
   handleOf(slot: number): EventHandle {
     return (this.words[(slot << WORD_BITS) | ORDER] & ORDER_IN_HANDLE) * SLOT_LIMIT + slot;
   }
 
-  /** The slot of the event that a handle names. */
   slotOf(handle: EventHandle): number {
     return handle % SLOT_LIMIT;
   }
 
-  /** Marks an event as cancelled; its slot is freed by whoever holds it. Returns whether it was still pending. */
+  /** Marks an event as cancelled; its container frees the slot later. Returns whether it was still pending. */
   mark(handle: EventHandle): boolean {
     const slot = this.slotOf(handle);
     if (!(slot < this.capacity) || this.isFree(slot) || this.isCancelled(slot)) return false;
@@ -151,7 +147,7 @@ export class EventRecords {
     return true;
   }
 
-  /** Which of two simultaneous events fires first: by node, then by the order in which they were scheduled. */
+  /** Orders simultaneous events by node, then by sequence number. */
   precedes(slot: number, other: number): boolean {
     const { words } = this;
     const at = slot << WORD_BITS;
@@ -167,7 +163,10 @@ export class EventRecords {
     return words[at | ORDER] >>> 0 < words[otherAt | ORDER] >>> 0;
   }
 
-  /** Doubles the room, when a {@link write} finds none. @throws RangeError where more events would be pending than a handle can tell apart */
+  /**
+   * Doubles the capacity.
+   * @throws RangeError if it would exceed the range of a handle
+   */
   protected enlarge(): void {
     const capacity = this.capacity * 2;
     if (capacity > SLOT_LIMIT) throw new RangeError(`more than ${SLOT_LIMIT} events are pending at once`);
@@ -182,10 +181,10 @@ export class EventRecords {
     this.freeFrom(capacity);
   }
 
-  /** Makes free slots of all beyond the present capacity, to be used in their order. */
+  /** Adds the slots beyond the current capacity to the free list, lowest first. */
   private freeFrom(capacity: number): void {
     const { links } = this;
-    // Without a call: methods called while an object is being made run slower ever after, having met objects of two forms.
+    // `free` is inlined here: a method called during construction sees two object shapes and stays slower.
     for (let slot = capacity - 1; slot >= this.capacity; slot--) {
       links[slot] = this.freeLink;
       this.freeLink = END_OF_FREE - 1 - slot;
@@ -201,7 +200,7 @@ export class EventRecords {
   }
 }
 
-/** Mixes a word into a state of 32 bits: the finaliser of MurmurHash3 (Appleby, 2011), which is a bijection of either. */
+/** Mixes a word into a 32-bit state with MurmurHash3's finaliser (Appleby, 2011); bijective in either argument. */
 function mixed(state: number, word: number): number {
   let hash = Math.imul(state ^ word, 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);

@@ -1,58 +1,51 @@
 /**
- * A ring of buckets of equal width in time: which bucket an event falls into is a multiplication, and no two events are
- * compared until their bucket is opened. Then they are sorted into a run, and fired one after the other.
- *
- * A bucket is a list through the records' links. A bit for each says whether it holds anything, and 32 buckets, a word of
- * bits, are opened at once: their times are read one independently of the other, so that the memory fetches them side by side.
- * A run is sorted by insertion, which is hardly any work where a bucket holds one or two. What it has no room for goes to a
- * heap, so that a burst at one instant costs no more than there.
+ * The bucket ring of the calendar queue. Finding an event's bucket takes one multiplication; events are compared only when their bucket is
+ * opened and sorted into a run.
+ * A bucket is a linked list of records. A bitmap marks the non-empty buckets, and one word of 32 buckets is opened at a time, so that their
+ * memory loads overlap. The run is insertion-sorted, which is cheap with one or two events per bucket. Overflow goes to a heap, which
+ * bounds the cost of a burst at one instant.
  */
 import { EventHeap } from "./event-heap.ts";
 import { EventRecords } from "./event-records.ts";
 
-/** Events in a run at most. */
 export const RUN = 128;
 
 export class EventRing extends EventRecords {
-  /** What is due before the ring and has no room in the run, and what lies beyond the ring. */
+  /** Overflow of the run, and events beyond the ring. */
   protected readonly heap: EventHeap;
-  /** Slots of the word of buckets opened last, in order, and −1 behind the last of them. */
+  /** Sorted slots of the last opened word of buckets, terminated by −1. */
   protected readonly run = new Int32Array(RUN + 1).fill(-1);
-  /** Where in the run the next event is. */
+  /** Index of the next event in the run. */
   protected runAt = 0;
   protected runEnd = 0;
-  /** Events in the buckets, cancelled ones included. */
+  /** Number of events in the buckets, including cancelled ones. */
   protected inRing = 0;
   /** A power of two. */
   protected buckets = 0;
-  /** Since the width was last looked at: words opened, and words looked at in which all buckets were empty. */
+  /** Words opened and empty words scanned since the last tuning. */
   protected opened = 0;
   protected scanned = 0;
-  // Fractions at first, so that the engine lays them out as doubles for good instead of when time passes 2^31 µs.
-  /** Where the ring begins, µs. */
+  // Initial values are fractional, so that V8 does not change the object's layout when time passes 2^31 µs.
+  /** Start time of the ring. */
   protected limitUs = 0.5;
   /** A power of two, so that dividing by it is exact. */
   protected widthUs = 0.5;
   private perUs = 0.5;
-  /** The bucket that begins at `limitUs`: the first of a word. */
+  /** The bucket that starts at `limitUs`; a multiple of 32. */
   private position = 0;
-  /** The event added last to each bucket, or −1. */
+  /** Each bucket's most recently added slot, or −1. */
   private heads = new Int32Array(0);
-  /** A bit for each bucket that holds anything. */
+  /** Bitmap of the non-empty buckets. */
   private occupied = new Int32Array(0);
   private readonly runUs = new Float64Array(RUN);
 
-  /**
-   * There are no buckets before {@link reset}.
-   * @param capacity see {@link EventRecords}
-   * @param tieKey see {@link EventRecords}
-   */
+  /** Buckets are allocated by {@link reset}. For the parameters, see {@link EventRecords}. */
   constructor(capacity: number, tieKey?: number) {
     super(capacity, tieKey);
     this.heap = new EventHeap(this);
   }
 
-  /** Puts an event into its bucket. Returns false where its time is not within the ring. */
+  /** Puts an event into its bucket. Returns false if its time is outside the ring. */
   protected put(slot: number): boolean {
     const ahead = (this.timeOf(slot) - this.limitUs) * this.perUs;
     if (!(ahead >= 0 && ahead < this.buckets)) return false;
@@ -65,7 +58,7 @@ export class EventRing extends EventRecords {
     return true;
   }
 
-  /** How many words of buckets after the present one the next lies that holds anything; there is one. */
+  /** Distance in words to the next non-empty bucket, which must exist. */
   protected aheadOfNext(): number {
     const { occupied } = this;
     const lastWord = occupied.length - 1;
@@ -77,7 +70,7 @@ export class EventRing extends EventRecords {
     return ahead;
   }
 
-  /** Opens the word of buckets that lies so many after the present one: what it holds becomes the run, which was empty. */
+  /** Sorts the word of buckets `ahead` words on into the run, which must be empty. */
   protected open(ahead: number): void {
     const { heads, links, occupied, run, runUs } = this;
     const word = ((this.position >> 5) + ahead) & (occupied.length - 1);
@@ -104,7 +97,7 @@ export class EventRing extends EventRecords {
     for (let index = 1; index < end; index++) this.sink(index);
   }
 
-  /** Goes on so many words of buckets, which hold nothing. */
+  /** Advances the ring by `words` words of empty buckets. */
   protected skip(words: number): void {
     this.position = (this.position + words * 32) & (this.buckets - 1);
     this.limitUs += words * 32 * this.widthUs;
@@ -113,7 +106,7 @@ export class EventRing extends EventRecords {
   }
 
   /**
-   * Empties all buckets, the run and the heap, and makes others, the first of which holds a time, µs.
+   * Clears the buckets, run and heap, and restarts the ring so that its first bucket contains `firstUs`.
    * @param buckets a power of two, at least 32
    */
   protected reset(buckets: number, widthUs: number, firstUs: number): void {
@@ -140,7 +133,7 @@ export class EventRing extends EventRecords {
     this.runEnd = 0;
   }
 
-  /** Adds an event to the run, or to the heap where the run is full. */
+  /** Adds an event to the run, or to the heap if the run is full. */
   protected insert(slot: number): void {
     const end = this.runEnd;
     if (end === RUN) {
@@ -154,7 +147,7 @@ export class EventRing extends EventRecords {
     this.sink(end);
   }
 
-  /** Moves an event of the run to its place among those before it, which are in order. */
+  /** One insertion-sort step for the event at index `from`. */
   protected sink(from: number): void {
     const { run, runUs, runAt } = this;
     const timeUs = runUs[from];

@@ -1,32 +1,31 @@
 /**
- * The discrete-event kernel: virtual time in whole microseconds, and what happens next.
- *
- * Events fire in the order (time, node, the order in which that node's events were scheduled), so that an event of one node never reorders
- * those of another, and an added node or observer reorders nothing.
+ * The discrete-event scheduler, with simulation time in integer microseconds.
+ * Events fire in the order (time, node, scheduling order), so one node's events never reorder another's, and adding a node or observer
+ * reorders nothing.
  */
 import { EventQueue } from "./event-queue.ts";
 import { type EventHandle, type EventHandler, KIND_LIMIT } from "./event-records.ts";
 
-/** No event: never a valid handle. */
+/** Never a valid handle. */
 export const NO_EVENT: EventHandle = -1;
 
 const FIRST_CAPACITY = 1024;
 
 export class Kernel {
-  /** The present, µs since the start of the run. */
-  nowUs = 0.5; // a fraction at first, so that the engine lays it out as a double for good
-  /** Events fired so far, and what was played in place of events: see {@link pass}. */
+  /** Current simulation time. */
+  nowUs = 0.5; // fractional, so that V8 stores the field as a double from the start
+  /** Number of events fired, including those replaced by {@link pass}. */
   fired = 0;
-  /** What each kind was registered as, by kind. */
+  /** The registered name of each event kind. */
   readonly kindNames: string[] = [];
-  /** The end of the run in course: see {@link runUntil}. */
+  /** End time of the current {@link runUntil} call. */
   private untilUs = -0.5;
   protected readonly queue: EventQueue;
   protected readonly handlers: EventHandler[] = [];
 
   /**
-   * @param tieKey where given, simultaneous events of different nodes fire in an order drawn from it for that instant
-   *   instead of by node: what a run comes to must not hang on the one or the other
+   * @param tieKey if given, simultaneous events of different nodes fire in a shuffled order instead of by node; results must not depend on
+   * that order
    */
   constructor(tieKey?: number) {
     this.nowUs = 0;
@@ -34,8 +33,8 @@ export class Kernel {
   }
 
   /**
-   * Registers a kind of event and returns its number.
-   * @param name what a profile calls it, such as `transmission ends`
+   * Registers an event kind and returns its number.
+   * @param name shown in profiles, such as `transmission ends`
    * @throws RangeError beyond 65,535 kinds
    */
   register(name: string, handler: EventHandler): number {
@@ -44,14 +43,14 @@ export class Kernel {
     return this.handlers.push(handler) - 1;
   }
 
-  /** Events pending. */
+  /** Number of pending events. */
   get pending(): number {
     return this.queue.size;
   }
 
   /**
-   * Schedules an event.
-   * @throws RangeError where the time is in the past or not a whole number: both are errors of the model
+   * Schedules an event at an absolute time.
+   * @throws RangeError if the time is in the past or not an integer, which is a bug in the model
    */
   schedule(timeUs: number, node: number, kind: number, a = 0, b = 0): EventHandle {
     this.check(timeUs, node);
@@ -61,8 +60,8 @@ export class Kernel {
   }
 
   /**
-   * Schedules an event so many microseconds from now that is never cancelled. Other than {@link schedule}, which returns a
-   * handle, this allocates nothing even where the engine does not inline it: delays are small integers, times are not.
+   * Schedules a non-cancellable event after a delay. Unlike {@link schedule}, it never allocates, even if not inlined: delays are small
+   * integers, whereas times and handles are boxed.
    * @throws RangeError as {@link schedule} does
    */
   after(delayUs: number, node: number, kind: number, a = 0, b = 0): void {
@@ -73,8 +72,7 @@ export class Kernel {
   }
 
   /**
-   * As {@link after}, but the event may be cancelled: its handle is written into a column, for {@link cancelIn}. A handle
-   * that is returned, or passed on, is a double above 2^31, and allocated where the engine does not inline the call.
+   * Like {@link after}, but stores the handle in `handles[at]` for {@link cancelIn}. A returned handle would be a boxed double.
    * @throws RangeError as {@link schedule} does
    */
   afterInto(handles: Float64Array, at: number, delayUs: number, node: number, kind: number, a = 0, b = 0): void {
@@ -84,14 +82,14 @@ export class Kernel {
     handles[at] = queue.handleOf(queue.push(node, kind, a, b));
   }
 
-  /** Takes back the event whose handle stands in a column, where it is still pending, and forgets the handle. */
+  /** Cancels the event in `handles[at]`, if pending, and clears the handle. */
   cancelIn(handles: Float64Array, at: number): void {
     if (handles[at] === NO_EVENT) return;
     this.queue.cancel(handles[at]);
     handles[at] = NO_EVENT;
   }
 
-  /** Takes back a pending event; returns whether it was still pending. {@link NO_EVENT} is allowed. */
+  /** Cancels an event; returns whether it was still pending. {@link NO_EVENT} is allowed. */
   cancel(handle: EventHandle): boolean {
     return handle !== NO_EVENT && this.queue.cancel(handle);
   }
@@ -103,28 +101,28 @@ export class Kernel {
   }
 
   /**
-   * Whether nothing else is due for so long, µs, and the run goes on: the event being handled may then play what follows from it at once,
-   * with {@link pass} in place of events.
+   * Whether no other event is due and the run continues for `durationUs`. If so, the current handler may process its consequences inline,
+   * using {@link pass} instead of events.
    */
   isQuietFor(durationUs: number): boolean {
     const thenUs = this.nowUs + durationUs;
     return thenUs < this.untilUs && thenUs < this.nextTimeUs();
   }
 
-  /** Within a quiet time, the present moves on by so many µs, as if an event fired then. */
+  /** Advances time within a quiet period, counting as one event. */
   pass(delayUs: number): void {
     this.nowUs += delayUs;
     this.fired++;
   }
 
-  /** As the last thing that an event does: where nothing else is due for so long, µs, the present moves on. Returns whether it has. */
+  /** Advances time if the period is quiet, and returns whether it did. Call it only at the end of a handler. */
   skip(delayUs: number): boolean {
     if (!this.isQuietFor(delayUs)) return false;
     this.pass(delayUs);
     return true;
   }
 
-  /** Fires the next event. Returns false where none is pending. */
+  /** Fires the next event. Returns false if there is none. */
   step(): boolean {
     const slot = this.queue.peek();
     if (slot < 0) return false;
@@ -132,7 +130,7 @@ export class Kernel {
     return true;
   }
 
-  /** Fires all events before `endUs`; the present is then `endUs`. The world at time t is what events before t made it. */
+  /** Fires all events strictly before `endUs`, then sets the time to `endUs`. */
   runUntil(endUs: number): void {
     const { queue } = this;
     this.untilUs = endUs;

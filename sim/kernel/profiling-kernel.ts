@@ -1,15 +1,14 @@
-/** A kernel that also keeps where virtual and real time went: a class of its own, so that the other pays nothing. */
+/** A kernel that profiles simulation and wall time per event kind. It is a subclass, so normal runs have no overhead. */
 import type { EventHandler } from "./event-records.ts";
 import { Kernel } from "./kernel.ts";
 
-/** What one kind of event came to. */
+/** Totals of one event kind. */
 export interface KindProfile {
   readonly name: string;
-  /** Events fired. */
   readonly fired: number;
-  /** Virtual time that passed between these events and whatever fired before each, µs. */
+  /** Total simulation time between each of these events and the event before it. */
   readonly advancedUs: number;
-  /** Real time in their handlers and the queue, by the clock given, ns. */
+  /** Wall time in their handlers and the queue. */
   readonly realNs: number;
 }
 
@@ -20,8 +19,8 @@ export class ProfilingKernel extends Kernel {
   private readonly realNsOf: number[] = [];
 
   /**
-   * @param clockNs reads a real clock, ns; nothing of the run depends on it
-   * @param tieKey as in {@link Kernel}
+   * @param clockNs wall clock; it does not affect the run
+   * @param tieKey see {@link Kernel}
    */
   constructor(clockNs: () => number, tieKey?: number) {
     super(tieKey);
@@ -36,7 +35,7 @@ export class ProfilingKernel extends Kernel {
     return kind;
   }
 
-  /** The kinds registered, those that took most real time first; equal ones in the order of registration. */
+  /** The profile by descending wall time, with ties in registration order. */
   profile(): readonly KindProfile[] {
     const rows = this.kindNames.map((name, kind) => ({
       name,
@@ -47,7 +46,7 @@ export class ProfilingKernel extends Kernel {
     return rows.sort((one, other) => other.realNs - one.realNs);
   }
 
-  /** Never: each event is seen by itself. */
+  /** Always false, so that every event is profiled separately. */
   override isQuietFor(): boolean {
     return false;
   }

@@ -1,4 +1,4 @@
-/** What the carriers of all radios do alike: who hears whom, what takes frames on their way, and the radio's state in the ledger. */
+/** Base class of the radios' link layers: neighbours, frame loss and radio state in the energy ledger. */
 import type { LossModel } from "../../models/link/link.ts";
 import type { Keys } from "../base/keys.ts";
 import type { State } from "../energy/ledger.ts";
@@ -16,11 +16,11 @@ export abstract class AirCarrier<Spec extends { readonly rows: RadioRows; readon
   readonly isInstant = false;
   protected readonly spec: Spec;
   protected readonly parts: CarrierParts;
-  /** The loss model and faults together. */
+  /** Combines the loss model and faults. */
   protected readonly isTaken: Taking;
   private readonly links: LinkIdentities;
   private readonly neighboursOf: (node: number) => readonly Address[];
-  /** Those of nodes that asked: most never do. */
+  /** Filled on demand, since most nodes never query their neighbours. */
   private readonly neighboursKnown = new Map<number, readonly Address[]>();
 
   constructor(spec: Spec, parts: CarrierParts, neighboursOf: (node: number) => readonly Address[]) {
@@ -38,7 +38,7 @@ export abstract class AirCarrier<Spec extends { readonly rows: RadioRows; readon
 
   abstract send(node: number, to: Address, frame: Uint8Array, token: number): void;
 
-  /** Draws of the air and of the medium access come from these keys from now on. */
+  /** Switches the frame-error and back-off RNG streams to new keys. */
   protected abstract rekey(frameError: Keys, backoff: Keys): void;
 
   neighbours(node: number): readonly Address[] {
@@ -75,7 +75,7 @@ export abstract class AirCarrier<Spec extends { readonly rows: RadioRows; readon
     this.parts.listener.sendEnded(node, token, outcome);
   }
 
-  /** A radio changes its state. @param hasToWake whether waking it is to be paid for */
+  /** @param hasToWake whether to charge a radio wake-up */
   protected turn(node: number, state: State, hasToWake = false): void {
     const { kernel, ledger, listener } = this.parts;
     if (!ledger.isUp(node)) return;

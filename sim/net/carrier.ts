@@ -1,49 +1,49 @@
-/** The interface of links and radio: frames between neighbours. The network layer above carries datagrams and streams. */
+/** Link-layer interface of abstract links and radios: single-hop frames between neighbours. */
 import type { LorawanRadio } from "../base/lorawan-radio.ts";
 import type { Address, Protocol, SendOutcome } from "../host.ts";
 import type { Echoes } from "./echoes.ts";
 import type { FrameOutcome } from "./outcome.ts";
 
-/** Radios whose channel checks follow their nodes. Times are µs of the run, and need not be whole. */
+/** Control of radios whose channel checks follow their node's schedule. Times are simulation time and may be fractional. */
 export interface Steering {
-  /** Time between two checks, µs of each node's own clock. */
+  /** On each node's own clock. */
   readonly checkIntervalUs: number;
-  /** The node checks the channel at this time and every interval of its clock from there on; see the host's `keepRhythm`. */
+  /** Schedules a node's checks at `beatUs` and every interval after; see the host's `keepRhythm`. */
   keepRhythm(node: number, beatUs: number, guardUs: number | undefined): void;
 }
 
-/** Carries frames, one hop. */
+/** Single-hop frame delivery. */
 export interface Carrier {
   /** Whether one transmission reaches all neighbours. */
   readonly sharedMedium: boolean;
-  /** Longest frame that it carries, bytes; `Infinity` where there is no limit. */
+  /** `Infinity` if unlimited. */
   readonly mtuBytes: number;
-  /** Whether a frame is gone as it is handed over: what becomes of it is always `sent`, and is not told. */
+  /** Whether frames leave immediately. Their outcome is then always `sent` and is not reported. */
   readonly isInstant: boolean;
-  /** Left out where no radio's checks follow its node. */
+  /** Present if channel checks can follow their node's schedule. */
   readonly steering?: Steering | undefined;
-  /** Those in range, ascending. */
+  /** Nodes in range, ascending. */
   neighbours(node: number): readonly Address[];
   /**
-   * A buffer for a frame of so many bytes, with any content, which is handed over before any other is asked for. It stays the
-   * carrier's: once the frame has arrived everywhere, or is lost, another may lie there.
+   * Lends an uninitialised frame buffer, which must be sent before the next is requested. It is reused once the frame has been delivered or
+   * lost.
    */
   buffer(bytes: number): Uint8Array;
   send(node: number, to: Address, frame: Uint8Array, token: number): void;
   broadcast(node: number, frame: Uint8Array, token: number, except: Address | undefined): void;
-  /** The node has booted: its receiver goes on as its listening policy says. */
+  /** The node has booted; its receiver follows its MAC mode. */
   nodeUp(node: number): void;
-  /** The node has died: what it was sending is lost, what it had queued is gone. */
+  /** The node has died; its current and queued frames are lost. */
   nodeDown(node: number): void;
 }
 
 type Sending = Pick<Carrier, "send" | "broadcast"> & Partial<Pick<Carrier, "buffer" | "nodeDown">>;
 
-/** A carrier that passes everything on to another, but for what it does differently. Slower than a class: not for plain runs. */
+/** Wraps a link layer, overriding some methods. Slower than a class, so not used in plain runs. */
 export function carrierOver(inner: Carrier, own: Sending): Carrier {
   return {
     sharedMedium: inner.sharedMedium,
-    // It grows once a protocol drives the radio.
+    // A getter, since the MTU grows once a protocol drives the radio.
     get mtuBytes() {
       return inner.mtuBytes;
     },
@@ -57,73 +57,76 @@ export function carrierOver(inner: Carrier, own: Sending): Carrier {
   };
 }
 
-/** A carrier as a world has it, without whoever looks on: with chance in it. */
+/** A world's underlying link layer, with randomness and optional radio features. */
 export interface ChanceCarrier extends Carrier {
-  /** The part of its listening in which a node was receiving frames, µs up to the present; the rest is idle. */
+  /** Total time spent receiving frames; the rest of the listening time is idle. */
   receivingUs(node: number): number;
-  /** How strongly a node receives a neighbour, whole dBm; `undefined` where it cannot. Left out by links. */
+  /** RSSI of a neighbour in whole dBm; `undefined` if out of range. Absent for abstract links. */
   signalStrengthDbm?(node: number, from: Address): number | undefined;
-  /** By how much frames of a neighbour stand above the noise, dB; `undefined` where it cannot be heard. Left out by most. */
+  /** SNR of a neighbour; `undefined` if out of range. */
   signalToNoiseDb?(node: number, from: Address): number | undefined;
-  /** See {@link LorawanHost}. Left out by most. */
+  /** See {@link LorawanHost}. */
   lorawan?(node: number): LorawanRadio | undefined;
   setServer?(node: number, name: string | undefined): void;
-  /** For how much longer a node has sent since it had to begin at a slow data rate, µs. */
+  /** Extra airtime that a node spent because it had to start at a slow data rate. */
   settlingUs?(node: number): number;
-  /** The share of the last minute in which a node received or sent, 0 to 1. Left out by most. */
+  /** Fraction of the last minute that a node spent receiving or transmitting. */
   channelUtilisation?(node: number): number;
-  /** Whether a node finds the channel in use now. Left out by most. */
+  /** Whether a node senses the channel as busy now. */
   isChannelBusy?(node: number): boolean;
-  /** How long a node's frame is on the air, µs, whatever the carrier adds to it. Left out by most. */
+  /** Airtime of a frame, including link-layer overhead. */
   airtimeUs?(node: number, frameBytes: number): number;
   /**
-   * Whether protocols drive the radio (see {@link Protocol.drivesRadio}): the carrier then adds nothing to frames, and sends
-   * them as soon as the channel is free. Left out where that makes no difference.
+   * Whether the protocol drives the radio ({@link Protocol.drivesRadio}): frames then get no headers and are sent as soon as the channel is
+   * free. Absent if that makes no difference.
    */
   isDriven?: boolean;
   /**
-   * A node has sent what will be answered from afar, once more if need be, or (`isExpected` false) the answer has come. Radios
-   * that ask their parent now and then for what waits do so more often meanwhile. Left out where none does.
+   * A node awaits an end-to-end response or, with `isExpected` false, has received it. Polling radios poll their parent faster meanwhile.
    */
   expectAnswer?(node: number, isExpected: boolean): void;
-  /** Turns a node's radio on, or off. Left out where protocols do not drive it. */
+  /** Turns a node's radio on or off, if protocols can drive it. */
   listen?(node: number, isOn: boolean): void;
-  /** Told of each sleeping leaf that stays awake for other parents since its own does not answer. Left out where none does. */
+  /** Called when a sleepy leaf stays awake to find another parent because its own does not respond. */
   parentSought?: ((leaf: number) => void) | undefined;
-  /** A sleeping leaf stays awake for other parents now. Left out where none can. */
+  /** Keeps a sleepy leaf awake to find another parent. */
   seekParent?(leaf: number): void;
-  /** A sleeping leaf asks another parent for its frames from now on; false where it keeps its own. Left out where all do. */
+  /** Makes a sleepy leaf poll another parent; returns false if it keeps its current one. */
   changeParent?(leaf: number, parent: number): boolean;
-  /** Takes back a frame that waits, and tells that it is dropped. Returns false where it does not wait. Left out by most. */
+  /** Cancels a queued frame and reports it as dropped. Returns false if it is not queued. */
   withdraw?(node: number, token: number): boolean;
-  /** By how much a node's sample windows were longer than the shortest, µs up to the present. Left out where nobody has any. */
+  /** Total time by which a node's sample windows exceeded the minimum length. */
   longerWindowsUs?(node: number): number;
-  /** What chance does to frames from now on is drawn from this seed; what it did to those under way stays. */
+  /** Reseeds all later draws; frames in flight are unaffected. */
   reseed(seed: string): void;
 }
 
-/** What a carrier tells the network above it. */
+/** Callbacks from the link layer to the network layer. */
 export interface FrameReceiver {
   frameArrived(node: number, frame: Uint8Array, from: Address): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
 }
 
-/** What a carrier tells. */
+/** All callbacks of a link layer. */
 export interface CarrierListener extends FrameReceiver {
-  /** A frame arrived that need not wake the node: see {@link Echoes}. */
+  /** A duplicate arrived that need not be passed to the node; see {@link DuplicateFilter}. */
   echoArrived(node: number): void;
-  /** A transmission begins at the present instant. @param to the addressee, or −1 for all; @param frame empty for an acknowledgement or a poll */
+  /**
+   * A transmission begins now.
+   * @param to the destination, or −1 for a broadcast
+   * @param frame empty for an ACK or a poll
+   */
   frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void;
-  /** So many copies of a transmission that began so long ago, µs, went out after the first. */
+  /** A transmission that began `lastedUs` ago was repeated `copies` more times. */
   copiesOnAir(node: number, lastedUs: number, copies: number, airtimeUs: number): void;
-  /** What became of a frame at a receiver, or at its sender where it was never heard of. */
+  /** Outcome of a frame at a receiver, or at its sender if it was never transmitted. */
   frameOutcome(receiver: number, transmitter: number, outcome: FrameOutcome): void;
-  /** The same at the first `count` of these receivers; outcomes are numbers. Reads the lists, and keeps neither. */
+  /** Bulk `frameOutcome` for the first `count` receivers, with numeric outcomes. The arrays must not be retained. */
   frameOutcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void;
-  /** The current that a node draws is about to change at the present instant. */
+  /** Called just before a node's current draw changes. */
   beforeLoadChange(node: number): void;
-  /** It has changed. */
+  /** Called just after it. */
   afterLoadChange(node: number): void;
-  /** Whether a node's battery may end so soon that each of its loads has to be an event. Left out where none does. */
+  /** Whether a node's battery is so near depletion that each load must be an event. */
   isNearEnd?(node: number): boolean;
 }

@@ -1,4 +1,4 @@
-/** How many frames carry a datagram. */
+/** Number of link-layer frames needed for a datagram. */
 import { LINK_SECURITY_BYTES, type Security } from "../../models/security/security.ts";
 import type { Medium } from "./medium.ts";
 import { FRAG1_BYTES, FRAGN_BYTES, wholeUnits } from "./sixlowpan/fragment.ts";
@@ -6,15 +6,12 @@ import { COMPRESSED_BYTES } from "./sixlowpan/iphc.ts";
 
 type Frames = Pick<Medium, "payloadBytes">;
 
-/** The most that a frame carries for the network layer where links are secured or not, bytes. */
+/** Returns a frame's network-layer payload after link-security overhead. */
 export function framePayloadBytes({ payloadBytes }: Frames, security: Security | undefined): number {
   return security === "link" ? payloadBytes - LINK_SECURITY_BYTES : payloadBytes;
 }
 
-/**
- * Frames of a datagram of so many bytes on a hop between two relays, where headers are longest. `Infinity`: frames are too short
- * even for a part of it.
- */
+/** Counts a datagram's frames on a hop between two relays, where headers are longest. Returns `Infinity` if not even a fragment fits. */
 export function datagramFramesOf(bytes: number, medium: Frames, security?: Security): number {
   const payloadBytes = framePayloadBytes(medium, security);
   const header = COMPRESSED_BYTES.udpRelayed;

@@ -1,23 +1,23 @@
-/** Datagrams under way, each in one or more frames: the outcome of a datagram follows from those of its frames. */
+/** Tracks datagrams in flight, and derives each one's outcome from those of its frames. */
 import type { SendOutcome } from "../host.ts";
 
 interface Datagram {
   node: number;
-  /** The application's token, or `undefined` where nobody waits for the outcome. */
+  /** The application's token; `undefined` if the outcome is not needed. */
   token: number | undefined;
   framesLeft: number;
   outcome: SendOutcome;
-  /** Which of its sender's lives it is of. */
+  /** The sender's death count when the datagram was sent. */
   life: number;
 }
 
-/** Which outcome of a part decides over the whole: the worst. */
+/** A datagram gets the worst outcome of its frames. */
 const RANK: { readonly [outcome in SendOutcome]: number } = { acknowledged: 0, sent: 1, lost: 2, dropped: 3 };
 
 export class DatagramLedger {
   private readonly all: Datagram[] = [];
   private readonly free: number[] = [];
-  /** How often nodes have died, of those that have. */
+  /** Death count of the nodes that have died. */
   private readonly deaths = new Map<number, number>();
   private readonly ended: (node: number, token: number, outcome: SendOutcome) => void;
 
@@ -25,7 +25,7 @@ export class DatagramLedger {
     this.ended = ended;
   }
 
-  /** A datagram of so many frames sets out; returns the handle that each of its frames carries as a token. */
+  /** Registers a datagram and returns the handle that its frames carry as their token. */
   begin(node: number, token: number | undefined, frames: number): number {
     let handle = this.free.pop();
     if (handle === undefined) {
@@ -42,7 +42,7 @@ export class DatagramLedger {
     return handle;
   }
 
-  /** The handle of what a node has under way with this token, or −1. */
+  /** The handle of a node's in-flight datagram with this token, or −1. */
   handleOf(node: number, token: number): number {
     return this.all.findIndex(
       (one) => one.node === node && one.token === token && one.framesLeft > 0 && one.life === this.lifeOf(node),
@@ -60,7 +60,7 @@ export class DatagramLedger {
     if (token !== undefined) this.ended(node, token, whole);
   }
 
-  /** The node is dead: nothing of its datagrams is told any more. Their handles are not used again. */
+  /** Drops a dead node's datagrams without reporting them. Their handles are not reused. */
   forget(node: number): void {
     this.deaths.set(node, this.lifeOf(node) + 1);
   }

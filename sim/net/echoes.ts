@@ -1,51 +1,50 @@
 /**
- * Drops copies of the message that a node heard last, without waking the node. In a flood
- * most frames are such copies, so one column decides here and the node itself is not touched.
+ * Drops copies of the message that a node received last, without calling the node. Most frames in a flood are such copies, and one array
+ * lookup handles them.
  */
 import { faultsOf, type WorldFault } from "../faults/fault.ts";
 import { datagramKnown } from "./packet-memo.ts";
 
-/** The number of no message. */
 export const NO_MESSAGE = 0;
-/** Own choice: far above the messages that travel at one time. */
+/** Our choice: far more than the messages in flight at one time. */
 const MOST_NUMBERS = 4096;
 
 /**
- * Messages have numbers here. When there are too many, numbers are given anew: copies of what had one before then wake their
- * nodes, which costs time and nothing else.
+ * Assigns integer IDs to messages. When the table is full it is cleared, and copies of older messages reach their nodes again, which only
+ * costs time.
  */
 export class Echoes {
-  /** By node: the message whose copies change nothing there. */
+  /** By node: ID of the message whose copies are ignored. */
   private readonly ignored: Int32Array;
   private readonly identityOf: (datagram: Uint8Array) => string | undefined;
   private readonly numbers = new Map<string, number>();
   private latest = NO_MESSAGE;
-  /** What was asked for last, and its number: a flood is asked for by one node after the other. */
+  /** Caches the last lookup, since a flood reaches many nodes in a row. */
   private lastAsked: string | undefined;
   private lastNumber = NO_MESSAGE;
 
   /**
-   * @param nodes how many there are, or 0 where no carrier asks: what nodes say is then not kept
-   * @param identityOf which message is in a datagram; `undefined` where it is none, or nobody ever ignores any
+   * @param nodes the node count, or 0 to disable the filter
+   * @param identityOf the message in a datagram; `undefined` if there is none or the protocol never ignores copies
    */
   constructor(nodes: number, identityOf: (datagram: Uint8Array) => string | undefined) {
     this.ignored = new Int32Array(nodes);
     this.identityOf = identityOf;
   }
 
-  /** The number of the message that a frame carries, or {@link NO_MESSAGE}. */
+  /** The ID of a frame's message, or {@link NO_MESSAGE}. */
   messageIn(frame: Uint8Array): number {
     const datagram = datagramKnown(frame);
     const identity = datagram === undefined ? undefined : this.identityOf(datagram);
     return identity === undefined ? NO_MESSAGE : this.numberOf(identity);
   }
 
-  /** From now on copies of this message change nothing at the node, but those of the one before may. */
+  /** Ignores copies of this message at the node, instead of the previous message. */
   ignore(node: number, identity: string): void {
     if (this.ignored.length > 0) this.ignored[node] = this.numberOf(identity);
   }
 
-  /** From now on every frame may change something at the node. */
+  /** Passes all frames to the node again. */
   heed(node: number): void {
     if (this.ignored.length > 0) this.ignored[node] = NO_MESSAGE;
   }
@@ -69,7 +68,9 @@ export class Echoes {
   }
 }
 
-/** The echoes of a world: none where a node may read a copy wrongly, since that is another message. */
+/**
+ * Creates a world's filter. It is active only over instant links without corruption faults, since a corrupted copy is a different message.
+ */
 export function echoesOf(
   { nodes, faults }: { readonly nodes: readonly unknown[]; readonly faults?: readonly WorldFault[] },
   { isInstant }: { readonly isInstant: boolean },

@@ -1,11 +1,10 @@
-/** Frames on their way over instant links, in columns: nothing is allocated per frame once these have grown. */
+/** Pool of the frames in flight, stored in typed arrays so that steady state allocates nothing. */
 import { FrameBuffers } from "./frame-buffers.ts";
 
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 const NONE = -1;
 /**
- * Words of a flight, side by side: its sender (of a free one: the next free one), how many arrivals are to come,
- * the bytes of its frame where that lies in a buffer of the pool, else 0, and the number of the message in it.
+ * Words of a flight: sender (or next free flight), pending arrivals, frame length if its buffer is pooled (otherwise 0), and message ID.
  */
 const WORDS = 4;
 const ARRIVALS = 1;
@@ -18,15 +17,15 @@ export class FlightPool {
   private firstFree = NONE;
   private readonly frameBuffers = new FrameBuffers();
 
-  /** A buffer for a frame of so many bytes: it is free again with the flight of that frame, which has to be the next. */
+  /** Lends a frame buffer, which the next flight must use and which is freed with it. */
   buffer(bytes: number): Uint8Array {
     return this.frameBuffers.give(bytes);
   }
 
   /**
-   * A frame sets out.
-   * @param message the number of what it carries
-   * @param references how often {@link release} is to be called before its place is free again
+   * Starts a flight.
+   * @param message ID of the message in the frame
+   * @param references number of {@link release} calls that free it
    */
   take(sender: number, frame: Uint8Array, message: number, references: number): number {
     let flight = this.firstFree;

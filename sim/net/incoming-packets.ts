@@ -1,4 +1,4 @@
-/** Puts the frames that a node receives together to packets. */
+/** Dependencies of the reassembly and decompression of received frames. */
 import type { Address } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "./network.ts";
@@ -22,12 +22,12 @@ export class IncomingPackets {
     this.parts = parts;
   }
 
-  /** Packets of which a part is missing are lost. */
+  /** Discards the node's incomplete packets. */
   nodeDown(node: number): void {
     this.reassemblers[node] = undefined;
   }
 
-  /** The packet that a frame is, or completes; `undefined` while something is missing. */
+  /** Returns the packet that a frame contains or completes; `undefined` while fragments are missing. */
   packetIn(node: number, frame: Uint8Array, from: Address): Packet | undefined {
     const { kernel, routes } = this.parts;
     try {

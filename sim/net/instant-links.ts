@@ -1,7 +1,6 @@
 /**
- * Links whose transmissions take no time and are not acknowledged: a frame is gone the instant it is handed over, and all
- * that is left of it is its arrival. The chance and the order of events are those of {@link LinkCarrier}; there is nothing
- * to queue, to repeat, or to cut. Over point-to-point links a broadcast is one frame on each link.
+ * Link layer for unacknowledged links with zero transmission time, where only arrivals are events. Random draws and event order match
+ * {@link LinkCarrier}, but there are no queues, retries or truncated frames. Over point-to-point links, a broadcast is one frame per link.
  */
 
 import type { EnergyLedger } from "../energy/ledger.ts";
@@ -59,7 +58,7 @@ export class InstantLinks implements ChanceCarrier {
     this.ledger.setRadio(node, STATE.listen, this.kernel.nowUs);
   }
 
-  /** What is on its way arrives all the same. */
+  /** Frames in flight still arrive. */
   nodeDown(): void {}
 
   buffer(bytes: number): Uint8Array {
@@ -81,7 +80,7 @@ export class InstantLinks implements ChanceCarrier {
     const first = start[node];
     const end = start[node + 1];
     if (first === end) {
-      // Nobody hears it. No flight: its buffer would be free at once, and whoever remembers a frame does so for an instant.
+      // No receivers, so no flight: its buffer would be reused at once, while frame hashes are cached per instant.
       if (this.sharedMedium) this.tellOnAir(node, TO_ALL, frame);
       return;
     }
@@ -104,7 +103,7 @@ export class InstantLinks implements ChanceCarrier {
     this.listener.frameOnAir(node, 0, frame.length + this.spec.headerBytes, to, frame);
   }
 
-  /** A frame's fate on a link is drawn as it sets out, and takes effect when it arrives. */
+  /** Loss and latency are drawn at departure and take effect at arrival. */
   private launch(edge: number, flight: number): void {
     const { chance } = this;
     const latencyUs = chance.latencyUs(edge);

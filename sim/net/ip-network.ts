@@ -1,9 +1,7 @@
 /**
- * The network layer of all nodes over 6LoWPAN: datagrams (UDP) to neighbours, and to and from the gateway; byte streams (TCP)
- * to the gateway.
- *
- * Packets that do not fit a frame are fragmented; each router puts a packet together before it passes it on (route-over).
- * Losing a fragment loses the packet; what exceeds the IPv6 MTU is dropped.
+ * The 6LoWPAN network layer of all nodes: UDP to neighbours and to and from the gateway, and TCP to the gateway.
+ * Large packets are fragmented and reassembled at every hop (route-over). Losing a fragment loses the packet; packets above the IPv6 MTU
+ * are dropped.
  */
 import type { Address, SendOutcome, StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
@@ -33,19 +31,19 @@ import { UNTOLD } from "./untold.ts";
 const TAGS = 65536;
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-/** What the network layer stands on. */
+/** Dependencies of the network layer. */
 export interface IpNetworkParts {
   readonly kernel: Kernel;
   readonly carrier: Carrier;
   readonly routes: Routes;
   readonly listener: NetworkListener;
-  /** Gets each packet that came to its destination over routes; `undefined` where nobody watches. */
+  /** Called for each routed packet that reaches its destination; `undefined` without observers. */
   readonly packetArrived: ((node: number, from: number | undefined) => void) | undefined;
   readonly isGateway: (node: number) => boolean;
   readonly segmentSizes: SegmentSizes;
-  /** The medium, where protocols may drive it themselves. */
+  /** The underlying link layer, for protocols that drive the radio. */
   readonly medium?: Pick<ChanceCarrier, "isDriven" | "withdraw" | "expectAnswer">;
-  /** Finds routes again; left out: they stay as they are. */
+  /** Omitted for static routes. */
   readonly rpl?: Rpl | undefined;
 }
 
@@ -181,7 +179,7 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     else listener.datagramArrived(node, payload, from);
   }
 
-  /** The packet of a datagram that sets out; it is the same object for all, and no longer that of this one after the next. */
+  /** Fills in a shared packet object, which is valid until the next call. */
   private udpPacket(node: number, destination: number, payload: Uint8Array): UdpPacket {
     const packet = this.udpAtHand;
     packet.source = this.parts.routes.addressOf(node);
@@ -200,7 +198,7 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     };
   }
 
-  /** Passes a packet on towards its destination; where no way leads there it is dropped. */
+  /** Forwards a packet towards its destination, or drops it if there is no route. */
   route(node: number, packet: Packet): void {
     const { routes } = this.parts;
     const destination = routes.nodeWith(packet.destination, node);
@@ -208,7 +206,10 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     if (hop !== undefined) this.ship(node, hop, packet, undefined);
   }
 
-  /** Puts a packet into frames; one beyond the MTU is dropped and noted. @param token the application's, or `undefined` where nobody waits for the outcome */
+  /**
+   * Compresses, fragments and sends a packet; one above the MTU is dropped and counted.
+   * @param token the application's token; `undefined` if the outcome is not needed
+   */
   ship(
     node: number,
     to: Address | undefined,
@@ -229,18 +230,18 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     }
     let handle: number;
     if (bytes.length <= carrier.mtuBytes) {
-      // Of a fragmented packet no one frame's age is the packet's.
+      // Only unfragmented packets carry their age.
       rememberPacket(bytes, packet, isTimed ? this.parts.kernel.nowUs : undefined);
       handle = this.begin(node, to, token, 1, except);
       this.handOver(node, to, bytes, handle, except);
     } else {
-      // Segments never change; a datagram may lie in a buffer that is used again before all fragments have come.
+      // TCP segments are immutable, but a datagram's buffer may be reused before all fragments arrive.
       rememberPacket(bytes, packet.kind === "tcp" ? packet : { ...packet, payload: packet.payload.slice() });
       const frames = fragment(bytes, carrier.mtuBytes, this.nextTag(node));
       handle = this.begin(node, to, token, frames.length, except);
       for (const frame of frames) this.handOver(node, to, frame, handle, except);
     }
-    // Gone at once, or over before it began since nobody is there to send to.
+    // Untracked: the link is instant, or there are no neighbours.
     if (handle === UNTOLD && token !== undefined) listener.sendEnded(node, token, "sent");
   }
 
@@ -250,7 +251,7 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     return bytes;
   }
 
-  /** A datagram of so many frames sets out: returns the handle that they carry. */
+  /** Returns the handle that the datagram's frames carry. */
   private begin(
     node: number,
     to: Address | undefined,
@@ -276,7 +277,6 @@ export class IpNetwork implements Network, RplCarriage, Pick<CarrierListener, "f
     else this.parts.carrier.send(node, to, frame, handle);
   }
 
-  /** Frames that a broadcast over links becomes. */
   private linksOf(node: number, except: Address | undefined): number {
     const neighbours = this.parts.carrier.neighbours(node);
     return neighbours.length - (except !== undefined && neighbours.includes(except) ? 1 : 0);

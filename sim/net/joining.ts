@@ -1,6 +1,6 @@
 /**
- * Routes known from the start, in a network that nodes join later: found again as each does, without any traffic. Until then no way
- * leads through it, unless there is no other: who needs it waits for it.
+ * Static routes in a network that nodes join later. Routes are recomputed at each join, without traffic. A node that has not joined is used
+ * as a relay only if there is no other route, which then works once it joins.
  */
 import { faultsOf, type Joins, type WorldFault } from "../faults/fault.ts";
 import type { ChanceCarrier } from "./carrier.ts";
@@ -18,7 +18,7 @@ export class JoiningRoutes {
   private readonly parts: Parts;
   private readonly joins: readonly Joins[];
 
-  /** `undefined` where nobody joins. Routes are those of the start from then on. */
+  /** Sets the initial routes; returns `undefined` if no node joins later. */
   static of(faults: readonly WorldFault[] | undefined, parts: Parts): JoiningRoutes | undefined {
     const joins = faultsOf(faults, "join");
     return joins.length === 0 ? undefined : new JoiningRoutes(joins, parts);
@@ -30,7 +30,7 @@ export class JoiningRoutes {
     parts.routes.replan(this.parentsAt(Number.NEGATIVE_INFINITY));
   }
 
-  /** Nodes that join now relay from now on. A leaf that sleeps gets a new parent, where its radio can change it. */
+  /** Lets newly joined nodes relay. A sleepy leaf gets a new parent only if its radio can switch. */
   joined(nowUs: number, carrier: ChanceCarrier): void {
     const { routes, nodes, medium } = this.parts;
     const parents = this.parentsAt(nowUs);

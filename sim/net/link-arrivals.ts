@@ -1,4 +1,4 @@
-/** Frames that arrive twice, or late, since a fault of their receiver has it so. */
+/** Dependencies of the faults that duplicate or delay received frames. */
 import { deriveKeyFrom, uniformAt } from "../base/chance.ts";
 import type { Keys } from "../base/keys.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
@@ -20,15 +20,14 @@ export interface ArrivalParts extends Pick<LinkFaultsParts, "felt"> {
   readonly nodeKeys: Keys;
 }
 
-/** A frame that comes, or is late. */
 interface Arrival {
   readonly frame: Uint8Array;
   readonly from: Address;
-  /** The fault because of which it comes once more. */
+  /** The fault that created this copy, if it is one. */
   readonly again: WorldFault | undefined;
 }
 
-/** Passes frames on to the network above, with what goes wrong on the way there. */
+/** Wraps a receiver with the faults that duplicate or delay frames, if there are any. */
 export function arrivalsOf(
   above: FrameReceiver,
   faults: readonly WorldFault[] | undefined,
@@ -82,7 +81,7 @@ class SpoiledArrivals implements FrameReceiver {
     }
   }
 
-  /** Late frames and double ones have draws of their own. */
+  /** Delay and duplication use separate RNG streams. */
   private strikes({ lateUs, share }: SpoilsArrivals, from: number, to: number, before: number): boolean {
     const key = deriveKeyFrom(this.links.of(from, to).frame, { k0: lateUs === 0 ? 1 : 2, k1: 0 });
     return uniformAt(key, this.parts.kernel.nowUs, before) < share;

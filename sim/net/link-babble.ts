@@ -1,21 +1,21 @@
-/** Nodes that send without end, beside what they have to say: frames that nobody understands. */
+/** Babbling-node fault: a node keeps broadcasting garbage frames alongside its normal traffic. */
 import type { EnergyLedger } from "../energy/ledger.ts";
 import { faultsOf, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { Carrier, FrameReceiver } from "./carrier.ts";
 import { UNTOLD } from "./untold.ts";
 
-/** Begins as what is not 6LoWPAN (RFC 4944, 5.1); its length is own choice, that of a short message. */
+/** Starts with the "not a LoWPAN frame" dispatch (RFC 4944, 5.1). Our choice: the length of a short message. */
 const NOISE = new Uint8Array(64);
 
 interface Parts {
   readonly kernel: Kernel;
   readonly ledger: Pick<EnergyLedger, "isUp">;
-  /** Gets the faults that change anything. */
+  /** Collects the faults that had an effect. */
   readonly felt: Set<WorldFault>;
 }
 
-/** Lets nodes babble as faults say. Returns the receiver of all other frames. */
+/** Schedules the garbage frames. Returns a receiver that hides their send outcomes from `above`. */
 export function babblingBelow(
   above: FrameReceiver,
   faults: readonly WorldFault[] | undefined,

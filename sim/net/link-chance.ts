@@ -1,9 +1,6 @@
 /**
- * Random delays and losses of frames on the links of a graph. Both are keyed by who is
- * at the ends of the link and when a frame sets out.
- *
- * Keys lie in flat columns by edge, a vertex's edges side by side in the order of its neighbours; those of a vertex are
- * made when it first sends.
+ * Draws the latency and loss of frames on a graph's links, keyed by the link's endpoints and the departure time.
+ * Keys are stored per edge in CSR order, and derived when a vertex first sends.
  */
 
 import type { LinkIdentity, LossModel } from "../../models/link/link.ts";
@@ -15,20 +12,18 @@ import type { LinkFaults } from "./link-faults.ts";
 import { undirectedKey } from "./link-identities.ts";
 import type { LinkMediumSpec } from "./link-spec.ts";
 
-/** No edge. */
 export const NO_EDGE = -1;
-/** Words of a key. */
 const WORDS = 2;
 const TWO_POW_32 = 4294967296;
 
 export class LinkChance {
-  /** The first edge of each vertex, and one more; an edge's number is its place in {@link target}. */
+  /** CSR offsets into {@link target}: each vertex's first edge, then the edge count. */
   readonly start: Int32Array;
-  /** Where each edge leads. */
+  /** Destination of each edge. */
   readonly target: Int32Array;
   private readonly clock: Pick<Kernel, "nowUs">;
   private readonly loss: LossModel;
-  /** By edge, the chance that a frame's own draw loses it; `undefined` where it is the same on all. */
+  /** Per-frame loss probability by edge; `undefined` if equal on all edges. */
   private readonly ownLoss: Float64Array | undefined;
   private readonly shortestUs: number;
   private readonly spreadUs: number;
@@ -36,15 +31,15 @@ export class LinkChance {
   private lossKey: Key;
   private latencyKey: Key;
   private readonly lossKeys: Int32Array;
-  /** None where all frames take equally long. */
+  /** Empty if the latency is constant. */
   private readonly latencyKeys: Int32Array;
   private readonly isReady: Uint8Array;
-  /** By vertex: when it last began a transmission, µs, and how many it began then. */
+  /** By vertex: time of its last transmission, and the number begun at that instant. */
   private readonly startedUs: Float64Array;
   private readonly startsAtInstant: Uint16Array;
   private readonly faults: LinkFaults | undefined;
   private linkAtHand: LinkAtHand;
-  /** Draws of the frame that sets out, by its edges; the first of these edges, and the frame's number at this instant. */
+  /** Draws of the current frame by edge, its first edge, and its index within this instant. */
   private readonly lossDraws: Float64Array;
   private readonly latencyDraws: Float64Array;
   private first = 0;
@@ -76,7 +71,7 @@ export class LinkChance {
     this.linkAtHand = new LinkAtHand(deriveKeyFrom(this.lossKey, this.latencyKey), nodeKeys);
   }
 
-  /** Draws come from this seed from now on. */
+  /** Reseeds all later draws. */
   reseed(seed: string): void {
     this.faults?.reseed(seed);
     this.lossKey = keyOf(seed, "link-loss");
@@ -112,7 +107,7 @@ export class LinkChance {
     }
   }
 
-  /** A vertex may begin several transmissions at one instant: each has its own chance, by its number among them. */
+  /** Numbers a vertex's transmissions within one instant, so that each gets its own draws. */
   nextRepeat(node: number): number {
     const { nowUs } = this.clock;
     if (this.startedUs[node] !== nowUs) {
@@ -123,8 +118,8 @@ export class LinkChance {
   }
 
   /**
-   * A frame sets out now from a vertex over so many of its edges, as the `repeat`-th at this instant: {@link latencyUs} and
-   * {@link isLost} then answer for these. (All are drawn together, which takes half the time.)
+   * Draws for a frame leaving now over `count` edges from `first`; {@link latencyUs} and {@link isLost} then return the results. Drawing in
+   * bulk takes half the time.
    */
   setOut(node: number, first: number, count: number, repeat: number): void {
     this.prepare(node);
@@ -139,14 +134,14 @@ export class LinkChance {
       uniformsAt(this.lossKeys, first, count, low, high, repeat, this.lossDraws);
   }
 
-  /** The delay of the frame on an edge, µs, at least 1. */
+  /** The frame's latency on an edge, at least 1 µs. */
   latencyUs(edge: number): number {
     if (this.spreadUs === 0) return Math.max(1, this.shortestUs);
     const draw = this.latencyDraws[edge - this.first];
     return Math.max(1, this.shortestUs + Math.floor(draw * (this.spreadUs + 1)));
   }
 
-  /** Whether the frame is lost on an edge, by chance or to a fault. */
+  /** Whether the frame is lost on an edge, at random or to a fault. */
   isLost(edge: number): boolean {
     if (this.isLostByChance(edge)) return true;
     return this.faults?.isLost(this.linkAtHand.from, this.target[edge], this.clock.nowUs, this.repeat) === true;
@@ -158,12 +153,11 @@ export class LinkChance {
     return frameRate === undefined ? this.isLostInState(edge) : this.lossDraws[edge - this.first] < frameRate;
   }
 
-  /** Whether an acknowledgement that sets out now is lost: only faults take any. */
+  /** Whether an ACK sent now is lost, which only faults cause. */
   isAnswerLost(from: number, to: number): boolean {
     return this.faults?.isLost(from, to, this.clock.nowUs, 0) === true;
   }
 
-  /** Where it is not the frame alone that decides. */
   private isLostInState(edge: number): boolean {
     const link = this.linkAtHand;
     link.to = this.target[edge];
@@ -173,7 +167,7 @@ export class LinkChance {
   }
 }
 
-/** The link that is being asked about: one object for all of them. Its state over time has one key for both directions. */
+/** A reused object for the link being queried. Its state key is shared by both directions. */
 class LinkAtHand implements LinkIdentity {
   readonly frame = { k0: 0, k1: 0 };
   from = -1;
@@ -200,7 +194,7 @@ class LinkAtHand implements LinkIdentity {
   }
 }
 
-/** Where the model for all links draws for the frame too, one draw stands for both. */
+/** Folds the common per-frame loss into each link's own, so that one draw covers both. */
 function ownLossOf({ loss, linkLoss }: LinkMediumSpec): Float64Array | undefined {
   const common = loss.frameRate ?? 0;
   return linkLoss && Float64Array.from(linkLoss.flat(), (own) => 1 - (1 - own) * (1 - common));

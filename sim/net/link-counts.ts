@@ -1,4 +1,4 @@
-/** How many frames have come over each link at the present instant: chance tells them apart by that. */
+/** Counts each link's frames within the current instant, so that each gets its own random draw. */
 import type { Kernel } from "../kernel/kernel.ts";
 
 export class LinkCounts {
@@ -12,7 +12,7 @@ export class LinkCounts {
     this.nodes = nodes;
   }
 
-  /** One more has come. Returns how many had before it. */
+  /** Counts a frame and returns the previous count. */
   add(from: number, to: number): number {
     const { nowUs } = this.clock;
     if (this.arrivedUs !== nowUs) this.arrived.clear();

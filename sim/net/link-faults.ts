@@ -1,4 +1,4 @@
-/** Frames that faults take on their way: jammed receivers, worn links, a network in two parts. */
+/** Frame loss caused by faults: jammed receivers, degraded links and partitions. */
 import { uniformAt } from "../base/chance.ts";
 import type { Keys } from "../base/keys.ts";
 import { type Current, CurrentFaults } from "../faults/current-faults.ts";
@@ -6,9 +6,9 @@ import { faultsOf, type LosesFrames, type WorldFault } from "../faults/fault.ts"
 import type { Kernel } from "../kernel/kernel.ts";
 import { LinkIdentities } from "./link-identities.ts";
 
-/** Longer than any frame, or train of copies, is on the air, µs: own choice. */
+/** Our choice: longer than the airtime of any frame or train of copies. */
 const LONGEST_FRAME_US = 60_000_000;
-/** What a node is to a fault: struck by it, or at the other end of the links that it strikes. */
+/** A node's role in a fault: affected itself, or at the far end of the affected links. */
 const STRUCK = 1;
 const OTHER = 2;
 
@@ -16,17 +16,17 @@ export interface LinkFaultsParts {
   readonly kernel: Pick<Kernel, "nowUs">;
   readonly nodeKeys: Keys;
   readonly seed: string;
-  /** Gets the faults that change anything. */
+  /** Collects the faults that had an effect. */
   readonly felt: Set<WorldFault>;
 }
 
 export class LinkFaults {
   private readonly felt: Set<WorldFault>;
-  /** Chance in what faults do to frames. */
+  /** RNG keys of the faults' draws. */
   readonly links: LinkIdentities;
   private readonly current: CurrentFaults<LosesFrames>;
 
-  /** `undefined` where no fault does anything to frames. */
+  /** Returns `undefined` if no fault affects frames. */
   static of(faults: readonly WorldFault[] | undefined, parts: LinkFaultsParts): LinkFaults | undefined {
     const losing = faultsOf(faults, "loss");
     const isCalm = losing.length + faultsOf(faults, "arrivals").length + faultsOf(faults, "corrupt").length === 0;
@@ -41,21 +41,21 @@ export class LinkFaults {
     });
   }
 
-  /** Draws come from this seed from now on. */
+  /** Reseeds all later draws. */
   reseed(seed: string): void {
     this.links.reseed(seed);
   }
 
   /**
-   * Whether faults take a frame that began at `startUs` and is on its way until now, over one link.
-   * @param repeat how many others its sender had begun at the same instant
+   * Whether faults destroy a frame that has been on a link from `startUs` until now.
+   * @param repeat the frame's index among those that its sender began at that instant
    */
   isLost(from: number, to: number, startUs: number, repeat: number): boolean {
     const current = this.current.now();
     return current.length > 0 && this.isLostTo(current, from, to, startUs, repeat);
   }
 
-  /** One draw for all faults that strike the link, each of which loses its share of what the others leave. */
+  /** One draw covers all faults on the link, whose losses are independent. */
   private isLostTo(
     current: readonly Current<LosesFrames>[],
     from: number,
@@ -85,10 +85,10 @@ function strikes({ fault, sides }: Current<LosesFrames>, from: number, to: numbe
   return isIn || (fault.isOutwards && (sides[from] & STRUCK) > 0 && (sides[to] & OTHER) > 0);
 }
 
-/** What takes frames on their way over a radio, beside noise and interference; `undefined`: nothing does. */
+/** Tests for radio frame loss other than by noise and interference; `undefined` if there is none. */
 export type Taking = ((from: number, to: number, startUs: number) => boolean) | undefined;
 
-/** Both together. */
+/** Combines a loss model's test with the faults'. */
 export function takenBy(isLost: Taking, faults: LinkFaults | undefined): Taking {
   if (faults === undefined) return isLost;
   if (isLost === undefined) return (from, to, startUs) => faults.isLost(from, to, startUs, 0);

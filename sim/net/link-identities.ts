@@ -1,4 +1,4 @@
-/** The keys of a radio's links, made when they are first needed: chance on a link is keyed by who is at its ends. */
+/** RNG keys of a radio's links, derived lazily from the keys of their endpoints. */
 import type { LinkIdentity } from "../../models/link/link.ts";
 import { deriveKeyFrom, type Key, keyOf, type Purpose, precedes } from "../base/chance.ts";
 import type { Keys } from "../base/keys.ts";
@@ -10,7 +10,7 @@ export class LinkIdentities {
   private stateKey: Key;
   private readonly links = new Map<number, LinkIdentity>();
 
-  /** @param purpose what frames are drawn for */
+  /** @param purpose the RNG stream */
   constructor(seed: string, nodeKeys: Keys, purpose: Purpose = "link-loss") {
     this.nodeKeys = nodeKeys;
     this.purpose = purpose;
@@ -18,14 +18,14 @@ export class LinkIdentities {
     this.stateKey = deriveKeyFrom(this.lossKey, keyOf(seed, "link-latency"));
   }
 
-  /** Keys come from this seed from now on. */
+  /** Derives all keys from a new seed. */
   reseed(seed: string): void {
     this.lossKey = keyOf(seed, this.purpose);
     this.stateKey = deriveKeyFrom(this.lossKey, keyOf(seed, "link-latency"));
     this.links.clear();
   }
 
-  /** The link from one node to another: frames have a key for each direction, the link's state over time one for both. */
+  /** A link's keys: the frame key is per direction, the state key shared by both. */
   of(from: number, to: number): LinkIdentity {
     const index = from * this.nodeKeys.length + to;
     let link = this.links.get(index);
@@ -42,7 +42,7 @@ export class LinkIdentities {
   }
 }
 
-/** The key of a pair, whichever comes first. */
+/** Derives the key of an unordered pair. */
 export function undirectedKey(key: Key, a: Key, b: Key): Key {
   return precedes(a, b) ? deriveKeyFrom(deriveKeyFrom(key, a), b) : deriveKeyFrom(deriveKeyFrom(key, b), a);
 }

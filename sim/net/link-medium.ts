@@ -1,4 +1,4 @@
-/** Links as a medium. Receivers are always on. */
+/** Creates the medium for abstract links, whose receivers are always on. */
 import { InstantLinks } from "./instant-links.ts";
 import type { LinkMediumSpec, SwitchedSpec } from "./link-spec.ts";
 import { LinkCarrier } from "./links.ts";
@@ -67,7 +67,7 @@ function switchedAssumptions(
   ];
 }
 
-/** Losses of a link's own, and of all links, come independently. */
+/** Per-link and common losses are independent. */
 function meanLoss({ graph, loss, linkLoss }: LinkMediumSpec, from: number, to: number): number {
   if (linkLoss === undefined) return loss.meanLoss;
   return 1 - (1 - loss.meanLoss) * (1 - linkLoss[from][graph.neighbours[from].indexOf(to)]);

@@ -1,6 +1,6 @@
 /**
- * Nodes that send old frames again: a queue that is stuck, a relay gone mad. A frame goes to whom it went first, or to all where the
- * node had heard it from another; it comes from the node that repeats it, with a new number of the link layer.
+ * Replay fault: a node resends old frames, like a stuck queue or a faulty relay. A frame goes to its original destination, or is broadcast
+ * if it was overheard. It carries the replaying node's address and a new link-layer sequence number.
  */
 
 import type { EnergyLedger } from "../energy/ledger.ts";
@@ -12,35 +12,35 @@ import { type Carrier, carrierOver, type FrameReceiver } from "./carrier.ts";
 import { keptCopy } from "./packet-memo.ts";
 import { UNTOLD } from "./untold.ts";
 
-/** The fault that has a frame sent again: frames are known by their bytes, which nobody else uses. */
+/** The fault behind each replayed frame, keyed by the frame's private copy. */
 const REPEATED_BY = new WeakMap<Uint8Array, WorldFault>();
 
 interface Parts {
   readonly kernel: Kernel;
   readonly ledger: Pick<EnergyLedger, "isUp">;
-  /** Gets the faults that change anything. */
+  /** Collects the faults that had an effect. */
   readonly felt: Set<WorldFault>;
   readonly copies: Copies | undefined;
 }
 
-/** A frame as it went out, or came in. */
+/** A frame that the node sent or received. */
 interface Old {
   readonly frame: Uint8Array;
-  /** `undefined`: to all, but for `except`. */
+  /** `undefined`: broadcast to all but `except`. */
   readonly to: Address | undefined;
   readonly except: Address | undefined;
-  /** The first of the fault's repetitions for which it is old enough. */
+  /** The first repetition for which the frame is old enough. */
   readonly from: number;
 }
 
-/** A carrier and its receiver, between which old frames are sent again. */
+/** Wrappers that record and replay frames around a link layer. */
 export interface Replaying {
   readonly carrier: Carrier;
-  /** The receiver of all frames but those. */
+  /** Wraps the receiver, to record and track arriving frames. */
   below(above: FrameReceiver): FrameReceiver;
 }
 
-/** `undefined` where no fault has old frames sent again. */
+/** Schedules the replays; returns `undefined` without replay faults. */
 export function replayingOver(
   carrier: Carrier,
   faults: readonly WorldFault[] | undefined,
@@ -57,7 +57,7 @@ export function replayingOver(
   memories.forEach(({ fault, node }, which) => {
     parts.kernel.schedule(fault.atUs, node, kind, which, 0);
   });
-  /** Frames to all, so that those who hear them can tell. */
+  /** Marks broadcast frames, so that receivers can recognise them. */
   const broadcasts = new WeakSet<Uint8Array>();
   return {
     carrier: recordingCarrier(carrier, ofNode, broadcasts),
@@ -65,7 +65,7 @@ export function replayingOver(
   };
 }
 
-/** What one fault has one node send again. It keeps a frame for each repetition at most. */
+/** The frames that one node replays for one fault, at most one per repetition. */
 class OldFrames {
   readonly fault: Replays;
   readonly node: number;
@@ -111,7 +111,7 @@ class OldFrames {
 
 type OfNode = ReadonlyMap<number, readonly OldFrames[]>;
 
-/** Keeps what nodes send. */
+/** Records the frames that nodes send. */
 function recordingCarrier(inner: Carrier, ofNode: OfNode, broadcasts: WeakSet<Uint8Array>): Carrier {
   return carrierOver(inner, {
     send(node, to, frame, token) {
@@ -131,7 +131,7 @@ function recordingCarrier(inner: Carrier, ofNode: OfNode, broadcasts: WeakSet<Ui
   });
 }
 
-/** Keeps what nodes hear. */
+/** Records the broadcasts that nodes receive. */
 function recordingReceiver(
   above: FrameReceiver,
   ofNode: OfNode,

@@ -1,14 +1,14 @@
-/** Links along given edges, as plain data. */
+/** Specification of abstract links along a graph's edges. */
 import type { LossModel } from "../../models/link/link.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 
-/** A local network on which programs talk over TCP, beside what it has in common with links. */
+/** Extra parameters of a switched LAN that carries TCP. */
 export interface SwitchedSpec {
-  /** What a port of the switch holds back for its machine, bytes. */
+  /** Output buffer of a switch port. */
   readonly bufferBytes: number;
-  /** TCP sends again what is not acknowledged after so long, where nothing else tells it of the loss, µs. */
+  /** TCP retransmission timeout, for losses not detected otherwise. */
   readonly timeoutUs: number;
-  /** Whether all machines share one channel, which a message passes twice. */
+  /** Whether all machines share one channel, which each message crosses twice. */
   readonly sharesChannel: boolean;
 }
 
@@ -18,20 +18,20 @@ export interface LinkMediumSpec {
   readonly graph: Graph;
   /** Whether one transmission reaches all neighbours. */
   readonly shared: boolean;
-  /** Delay from the end of a transmission to its arrival, µs: [shortest, longest], drawn per frame and link. */
+  /** Minimum and maximum delay from the end of a transmission to its arrival; drawn per frame and link. */
   readonly latencyUs: readonly [number, number];
-  /** Bits per second, or `Infinity`: a transmission then takes no time and no transmit energy. */
+  /** Bit/s; with `Infinity`, transmissions take no time and no energy. */
   readonly bitRate: number;
-  /** Bytes that the link adds to every frame. */
+  /** Link-layer overhead per frame. */
   readonly headerBytes: number;
   readonly loss: LossModel;
-  /** Like the graph's neighbours: what is lost on the way to each, beside that; left out: nothing. */
+  /** Additional loss probability per link, parallel to the graph's `neighbours`. */
   readonly linkLoss?: readonly (readonly number[])[] | undefined;
-  /** Retransmissions of a unicast frame before it is given up. */
+  /** Maximum retransmissions of a unicast frame. */
   readonly retries: number;
-  /** Frames that a node may have waiting. */
+  /** Transmit queue capacity. */
   readonly queueFrames: number;
   readonly transmitPowerDbm: number;
-  /** Left out: links carry frames, and know nothing of TCP. */
+  /** If omitted, links carry plain frames and do not model TCP. */
   readonly switched?: SwitchedSpec | undefined;
 }

@@ -1,10 +1,9 @@
 /**
- * Links along given edges: every link delivers after its latency unless its loss model takes the frame. No collisions,
- * no hidden terminals; receivers and transmitters work side by side (full duplex), and receivers are always on.
- *
- * A node sends one frame at a time where the links have a bit rate, and keeps up to `queueFrames` waiting. A unicast frame
- * is acknowledged by an ideal acknowledgement (lost to faults alone, free of charge, back after the link's latency) and
- * repeated up to `retries` times. Over point-to-point links a broadcast is one frame on each link.
+ * Link layer for abstract links with a bit rate or retries. A frame arrives after the link's latency unless the loss model drops it. Links
+ * are full duplex and collision-free, and receivers are always on.
+ * With a finite bit rate, a node sends one frame at a time and queues up to `queueFrames`. Unicast frames are retried up to `retries`
+ * times; ACKs are ideal (free of charge, lost only to faults, delayed by the link's latency). Over point-to-point links, a broadcast is one
+ * frame per link.
  */
 
 import { arenaBytes } from "../base/arena.ts";
@@ -24,12 +23,12 @@ export class LinkCarrier implements ChanceCarrier {
   readonly sharedMedium: boolean;
   readonly mtuBytes = Number.POSITIVE_INFINITY;
   readonly isInstant = false;
-  /** Whether a transmission takes no time: then any number may be under way at once. */
+  /** With zero transmission time, any number of frames may be in flight at once. */
   private readonly takesNoTime: boolean;
   private readonly spec: LinkMediumSpec;
   private readonly parts: CarrierParts;
   private readonly pool = new TransmissionPool();
-  /** While a node is busy, the first is on the air, or awaits its acknowledgement. */
+  /** While a node is busy, the head of its queue is on air or awaits its ACK. */
   private readonly queues: TransmissionQueues;
   private readonly busy: Uint8Array;
   private readonly heardUntilUs: Float64Array;
@@ -72,7 +71,7 @@ export class LinkCarrier implements ChanceCarrier {
   }
 
   buffer(bytes: number): Uint8Array {
-    // Where transmissions take no time, one may be over at the instant at which the next begins: see Watch.
+    // With zero transmission time, a pooled buffer could be reused within the instant for which `ObserverHub` caches its hash.
     return this.takesNoTime ? arenaBytes(bytes) : this.pool.buffer(bytes);
   }
 
@@ -111,8 +110,8 @@ export class LinkCarrier implements ChanceCarrier {
   }
 
   /**
-   * @param first the first transmission of the same frame, if there is one: it is under way until its frame has arrived
-   * @returns the transmission, or {@link NO_TRANSMISSION} where the queue is full
+   * @param first an earlier transmission of the same frame, which stays allocated until all copies have arrived
+   * @returns the transmission, or {@link NO_TRANSMISSION} if the queue is full
    */
   private enqueue(
     node: number,
@@ -136,7 +135,7 @@ export class LinkCarrier implements ChanceCarrier {
     return index;
   }
 
-  /** Puts a frame on the air: its fate at each receiver is drawn now and takes effect when it arrives. */
+  /** Loss and latency at each receiver are drawn now and take effect at arrival. */
   private begin(node: number, index: number, repeat: number): void {
     const { kernel, ledger, listener } = this.parts;
     const transmission = this.pool.at(index);
@@ -160,8 +159,8 @@ export class LinkCarrier implements ChanceCarrier {
   }
 
   /**
-   * Where transmissions take no time, a node may begin several at one instant: this one's number among them, so that each
-   * has its own chance. A broadcast over links counts once, its links being told apart anyway.
+   * Numbers zero-time transmissions within one instant, so that each gets its own draws. A broadcast counts once, since its links have
+   * distinct keys.
    */
   private nextRepeat(node: number): number {
     return this.takesNoTime ? this.chance.nextRepeat(node) : 0;
@@ -207,7 +206,7 @@ export class LinkCarrier implements ChanceCarrier {
     this.pool.release(index);
   }
 
-  /** The frame has left the antenna: a broadcast is done with, a unicast frame awaits its acknowledgement. */
+  /** Completes a broadcast; a unicast frame waits for its ACK. */
   private transmissionOver(node: number, index: number, transmission: Transmission): void {
     if (transmission.to !== TO_ALL && this.spec.retries > 0) return;
     this.finish(node, index, "sent");
@@ -238,7 +237,7 @@ export class LinkCarrier implements ChanceCarrier {
     this.pool.release(index);
   }
 
-  /** Counts the part of the reception that was not heard before; while it transmits itself, a node's receiver is not billed. */
+  /** Counts receive time that does not overlap an earlier reception or the node's own transmission. */
   private bookReception(node: number, airtimeUs: number): void {
     const { kernel, ledger } = this.parts;
     if (ledger.radio(node) !== STATE.listen) return;
@@ -247,7 +246,7 @@ export class LinkCarrier implements ChanceCarrier {
     this.heardUntilUs[node] = kernel.nowUs;
   }
 
-  /** The acknowledgement is back, or is missed. */
+  /** Handles a received or missed ACK. */
   private answered(node: number, index: number, isReceived: boolean): void {
     const transmission = this.pool.at(index);
     const waits = this.queues.has(node, index) && transmission.sender === node && !transmission.cut;
@@ -261,7 +260,7 @@ export class LinkCarrier implements ChanceCarrier {
     this.pool.release(index);
   }
 
-  /** Takes the frame off the queue, tells the node, and begins the next one. */
+  /** Dequeues the frame, starts the next one and reports the outcome. */
   private finish(node: number, index: number, outcome: "sent" | "acknowledged" | "lost"): void {
     const { token } = this.pool.at(index);
     this.queues.drop(node, index);

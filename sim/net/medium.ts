@@ -1,4 +1,4 @@
-/** The interface of a medium: all that a world and its results ask of what carries frames between neighbours. */
+/** A medium (abstract links or a radio): its static properties, and a factory of its link layer. */
 import type { Board } from "../../models/board/board.ts";
 import type { Keys } from "../base/keys.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
@@ -12,57 +12,56 @@ import type { Routes } from "./routes.ts";
 export interface Medium {
   /** Whether one transmission reaches all neighbours. */
   readonly isShared: boolean;
-  /** Whether a frame is on the air for a time, in which others have to wait or are disturbed. */
+  /** Whether frames have an airtime, during which others must wait or interfere. */
   readonly takesTime: boolean;
-  /** Whether a node draws no more while it sends; left out: it does. */
+  /** Set if transmitting draws no extra current. */
   readonly sendsForFree?: true;
-  /** Whether a frame is gone as it is handed over: nobody waits, and no outcome follows. */
+  /** Whether frames leave immediately, without queueing or a send outcome. */
   readonly isInstant: boolean;
-  /** The most that a frame carries for the network layer, bytes; `Infinity`: any length. */
+  /** Maximum network-layer payload of a frame; may be `Infinity`. */
   readonly payloadBytes: number;
-  /** False where frames have no room for packets of IP, only for whole messages to neighbours; left out: they have. */
+  /** Set to false if frames fit only whole single-hop messages, not IP packets. */
   readonly carriesPackets?: false;
-  /** Left out where frames take a few ms at most, and nobody limits them. */
+  /** Omitted if frames take at most a few ms and airtime is unregulated. */
   readonly slow?: SlowRadio;
-  /** For how long one node may be on the air in any hour, in all bands together, µs; left out: nobody limits that. */
+  /** A node's airtime limit per hour, over all bands, if any. */
   readonly hourlyAirtimeUs?: number;
-  /** Frames that a node may have waiting. */
+  /** Transmit queue capacity. */
   readonly queueFrames: number;
-  /** Which nodes reach each other, and how well. */
+  /** The usable links and their loss rates. */
   reachability(): Reachability;
-  /** How many nodes can hear this one. */
+  /** Number of nodes that can receive this one. */
   hearerCount(node: number): number;
-  /** Tells each of them, and by which link it does. */
+  /** Visits each of those nodes with the index of its link. */
   eachHearer(node: number, tell: (hearer: number, link: number) => void): void;
-  /** Mean received power of a link, dBm; NaN where there is no radio. */
+  /** Mean received power of a link; NaN for abstract links. */
   receivedDbm(link: number): number;
   /** Whether a node's receiver is on whenever it does not transmit. */
   isAlwaysOn(node: number): boolean;
-  /** Whether a node hears what is sent to all neighbours; left out: each does. */
+  /** Whether a node receives broadcasts. Default: true. */
   hearsBroadcasts?(node: number): boolean;
-  /** Whether a node's receiver is off unless the node has just sent; left out: none is. */
+  /** Whether a node's receiver is on only just after it has sent. Default: false. */
   sleepsUnasked?(node: number): boolean;
-  /** What it costs a node to wake its radio for a frame, in C above sleep; 0 where it never rests. */
+  /** Charge above sleep to wake a node's radio for a frame; 0 if it never sleeps. */
   wakeC(node: number, board: Board): number;
-  /** What a resting radio draws on average for looking whether there is something to hear, in A above sleep. */
+  /** Mean current above sleep of a duty-cycled radio's channel checks. */
   checksA(node: number, board: Board): number;
-  /** The rules that decide the outcome for every protocol alike, in sentences. */
+  /** Modelling assumptions common to all protocols, as sentences. */
   assumptions(): readonly string[];
-  /** The medium at work in a world. */
   carrier(parts: CarrierParts): ChanceCarrier;
 }
 
-/** A radio on which a message may be too long, or may not be sent as often as one would like. */
+/** Limits of a low-rate radio with duty-cycle regulation. */
 export interface SlowRadio {
-  /** The share of time in which one node may send, where that is limited most. */
+  /** The strictest duty-cycle limit. */
   readonly share: number;
-  /** Before the payload of the network layer; frames of protocols that drive the radio go out as they are. */
+  /** Link-layer header; not added if the protocol drives the radio. */
   readonly headerBytes: number;
-  /** Time on air of a frame with so many bytes, headers included, µs, at the slowest data rate in use. */
+  /** Airtime at the slowest data rate in use; `frameBytes` includes headers. */
   airtimeUs(frameBytes: number): number;
 }
 
-/** What a carrier stands on. */
+/** Dependencies of a link layer. */
 export interface CarrierParts {
   readonly kernel: Kernel;
   readonly ledger: EnergyLedger;
@@ -71,12 +70,11 @@ export interface CarrierParts {
   readonly seed: string;
   readonly nodeKeys: Keys;
   readonly routes: Routes;
-  /** By how much each node's clock runs fast, ppm. */
+  /** Each node's clock drift; positive if fast. */
   readonly clockDriftPpm: (node: number) => number;
-  /** The end of the run, µs. */
+  /** End of the run. */
   readonly endUs: number;
-  /** What goes wrong on links; left out: nothing does. */
   readonly faults?: LinkFaults | undefined;
-  /** Whether frames are encrypted, so that those of the medium access become longer as well; left out: no. */
+  /** Whether link-layer security is on, which also lengthens MAC control frames. Default: false. */
   readonly isSecured?: boolean;
 }

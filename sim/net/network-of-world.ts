@@ -1,4 +1,4 @@
-/** The network of one world, from the medium up: who reaches whom, routes, the carrier of frames, datagrams and streams. */
+/** Assembles a world's network stack: routes, link layer, fault injection, security and IP. */
 import type { Keys } from "../base/keys.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Copies } from "../faults/copies.ts";
@@ -25,7 +25,7 @@ import { SecureCarrier, SecureReceiver } from "./security/secure-carrier.ts";
 import { segmentSizesOf } from "./tcp/carriage.ts";
 import { wrongBytesBefore } from "./wrong-bytes.ts";
 
-/** What the network stands on, and whom it tells. */
+/** Dependencies and listeners of the stack. */
 export interface NetworkParts {
   readonly kernel: Kernel;
   readonly ledger: EnergyLedger;
@@ -34,23 +34,22 @@ export interface NetworkParts {
   readonly carrierListener: CarrierListener;
   readonly networkListener: NetworkListener;
   readonly packetArrived: IpNetworkParts["packetArrived"];
-  /** Whether nodes tell wrong bytes by a code of their protocol. */
+  /** Whether the protocol detects corruption with an integrity code. */
   readonly tellsWrongBytes: () => boolean;
-  /** Gets the faults that change anything. */
+  /** Collects the faults that had an effect. */
   readonly felt: Set<WorldFault>;
-  /** Where faults repeat frames. */
+  /** Set if faults duplicate frames. */
   readonly copies: Copies | undefined;
 }
 
-/** The network of one world. */
 export interface WorldNetwork {
-  /** What nodes speak through: the network layer, or what seals it. */
+  /** The top of the stack: the network layer, or its TLS wrapper. */
   readonly network: Network;
-  /** The medium below it, at work. */
+  /** The underlying link layer. */
   readonly carrier: ChanceCarrier;
-  /** Takes what the carrier tells. */
+  /** Receives the link layer's callbacks. */
   readonly receiver: FrameReceiver;
-  /** Nodes join the network at the present instant. */
+  /** Called when nodes join the network. */
   joined(): void;
 }
 

@@ -1,18 +1,18 @@
-/** The network as a node's host sees it: datagrams to neighbours, and byte streams to the gateway. */
+/** Network-layer interface used by hosts: datagrams, and byte streams to the gateway. */
 import type { Address, SendOutcome, StreamClosure, StreamId } from "../host.ts";
 
-/** The network of all nodes of a world. */
+/** One instance serves all nodes of a world. */
 export interface Network {
   nextHopToGateway(node: number): Address | undefined;
   send(node: number, to: Address, frame: Uint8Array, token: number): void;
   broadcast(node: number, frame: Uint8Array, token: number, except: Address | undefined): void;
-  /** To all in range, who learn how long ago this was called. */
+  /** Broadcasts a frame whose receivers get the time elapsed since this call. */
   broadcastTimed(node: number, frame: Uint8Array, token: number): void;
-  /** Takes back what a node sent to neighbours, where it still waits. */
+  /** Cancels a single-hop frame that is still queued. */
   withdraw(node: number, token: number): boolean;
-  /** A node waits for an answer, or does no more: see {@link ChanceCarrier.expectAnswer}. */
+  /** See {@link StochasticLinkLayer.expectAnswer}. */
   expectAnswer(node: number, isExpected: boolean): void;
-  /** Over all hops: to a node of the same network, or (`to` left out) to the gateway. */
+  /** Routes a datagram to a node of the same network or, without `to`, to the gateway. */
   sendDatagram(node: number, to: Address | undefined, datagram: Uint8Array): void;
   openStream(node: number, port: number): StreamId;
   writeStream(node: number, stream: StreamId, bytes: Uint8Array): number;
@@ -21,16 +21,16 @@ export interface Network {
   nodeDown(node: number): void;
 }
 
-/** What the network tells the nodes. */
+/** Callbacks from the network layer to the nodes. */
 export interface NetworkListener {
-  /** @param sentUs when a frame with a time stamp was handed over, µs of the run */
+  /** @param sentUs simulation time of the send call, for timed broadcasts */
   frameArrived(node: number, frame: Uint8Array, from: Address, sentUs?: number): void;
-  /** A datagram that was routed here. */
+  /** A routed datagram reached its destination. */
   datagramArrived(node: number, datagram: Uint8Array, from: Address): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
-  /** Bytes arrived that are no packet. */
+  /** A frame could not be decoded as a packet. */
   malformed(node: number): void;
-  /** A packet was dropped at its sender, being longer than the network carries. */
+  /** The sender dropped a packet that exceeds the MTU. */
   tooLong(node: number): void;
   streamOpened(node: number, stream: StreamId, incoming: boolean): void;
   streamData(node: number, stream: StreamId, bytes: Uint8Array): void;

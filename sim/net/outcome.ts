@@ -1,24 +1,24 @@
-/** Outcomes of a frame at a receiver. The position in the list is the number that the digest absorbs: append only. */
+/** Outcomes of a frame at a receiver. The digest hashes their indices, so only append. */
 export const FRAME_OUTCOMES = [
   "received",
-  "link-loss", // the link's loss model took it
-  "receiver-down", // the receiver has not booted, or is dead
-  "sender-died", // the battery of the sender ended before the frame did
-  "queue-full", // the sender had no room for it
-  "below-sensitivity", // the receiver's own noise took it
-  "collision", // interference took it: without, it would have arrived
-  "half-duplex", // the receiver was transmitting, or its radio was turning round
-  "not-listening", // the receiver's radio slept
+  "link-loss", // dropped by the link's loss model
+  "receiver-down", // the receiver has not booted or is dead
+  "sender-died", // the sender died during the frame
+  "queue-full", // the sender's queue was full
+  "below-sensitivity", // lost to the receiver's noise
+  "collision", // lost to interference; it would have arrived otherwise
+  "half-duplex", // the receiver was transmitting or in turnaround
+  "not-listening", // the receiver's radio was asleep
   "receiver-busy", // the receiver was locked on another frame
-  "channel-access-failure", // the sender found the channel busy too often; the outcome is booked at the sender
-  "no-acknowledgement", // the sender gave up after its last repetition; the outcome is booked at the sender
-  "duty-cycle", // the sender had sent for as long as its band allows; the outcome is booked at the sender
-  "switch-full", // the switch had no room for all of it
+  "channel-access-failure", // too many busy CCAs; counted at the sender
+  "no-acknowledgement", // retries exhausted; counted at the sender
+  "duty-cycle", // the band's duty-cycle limit was reached; counted at the sender
+  "switch-full", // the switch's buffer overflowed
 ] as const;
 
 export type FrameOutcome = (typeof FRAME_OUTCOMES)[number];
 
-/** Its position in the list. */
+/** Returns an outcome's index in {@link FRAME_OUTCOMES}. */
 export function numberOf(outcome: FrameOutcome): number {
   return FRAME_OUTCOMES.indexOf(outcome);
 }

@@ -1,7 +1,6 @@
 /**
- * What a frame decompresses to, remembered with the frame: it does not change until all receivers of the transmission are done
- * with it, so they share one decoding. A property of the bytes themselves is read several times faster than a WeakMap, and costs the garbage
- * collector nothing.
+ * Caches a frame's decoded packet on the frame itself, so that all receivers share one decoding. A symbol property is several times faster
+ * to read than a WeakMap, and adds no GC work.
  */
 import { isBetweenNeighbours, type Packet } from "./sixlowpan/iphc.ts";
 
@@ -16,19 +15,19 @@ type Remembering = Uint8Array & {
   [SENT]?: number | undefined;
 };
 
-/** The payload of the datagram between neighbours that was remembered with these bytes; `undefined` where there was none. */
+/** Returns a frame's cached single-hop datagram payload, if any. */
 export function datagramKnown(frame: Uint8Array): Uint8Array | undefined {
   return (frame as Remembering)[DATAGRAM];
 }
 
-/** The packet on a longer way that was remembered with these bytes; `undefined` where there was none. */
+/** Returns a frame's cached routed packet, if any. */
 export function packetKnown(frame: Uint8Array): Packet | undefined {
   return (frame as Remembering)[PACKET];
 }
 
 /**
- * Remembers what these bytes decompress to, until others lie in their place.
- * @param sentUs when they were handed over to be sent, µs of the run, where their time stamp tells receivers
+ * Caches a frame's decoded packet until its buffer is reused.
+ * @param sentUs simulation time of the send call, for timed broadcasts
  */
 export function rememberPacket(frame: Uint8Array, packet: Packet, sentUs?: number): void {
   const remembering: Remembering = frame;
@@ -38,12 +37,12 @@ export function rememberPacket(frame: Uint8Array, packet: Packet, sentUs?: numbe
   remembering[SENT] = sentUs;
 }
 
-/** When these bytes were handed over, µs of the run; `undefined` where they carry no time stamp. */
+/** Returns the send time of a timed broadcast; `undefined` for other frames. */
 export function sentAtUs(frame: Uint8Array): number | undefined {
   return (frame as Remembering)[SENT];
 }
 
-/** A copy that stays what it is while others take the place of these bytes. What goes a longer way is decoded again. */
+/** Copies a frame so that it survives buffer reuse. A routed packet will be decoded again. */
 export function keptCopy(frame: Uint8Array): Uint8Array {
   const known: Remembering = frame;
   const copy: Remembering = frame.slice();
@@ -52,7 +51,7 @@ export function keptCopy(frame: Uint8Array): Uint8Array {
   return copy;
 }
 
-/** Lets these bytes be remembered for what others are: they say the same. */
+/** Copies the cached decoding to an equivalent frame. */
 export function shareMemo(from: Uint8Array, to: Uint8Array): void {
   const [known, copy]: [Remembering, Remembering] = [from, to];
   copy[DATAGRAM] = known[DATAGRAM];

@@ -1,4 +1,4 @@
-/** Which nodes reach each other, and how well: the basis of routes and neighbourhoods. */
+/** Connectivity graph and link loss rates, from which routes and neighbour lists are derived. */
 import type { LossModel } from "../../models/link/link.ts";
 import type { Graph } from "../../models/topology/topology.ts";
 import { exp } from "../base/maths.ts";
@@ -7,7 +7,7 @@ import type { RadioRows } from "./air/radio-rows.ts";
 import { edgeOf } from "./air/rows.ts";
 import type { LinkLoss } from "./routing.ts";
 
-/** A radio link counts as one where the longest frame, undisturbed, arrives at least this often in both directions. */
+/** A radio link is usable if the longest frame has at least this reception ratio in both directions, without interference. */
 const WORST_SUCCESS = 0.5;
 
 /** The graph of usable links and the mean loss on each. */
@@ -16,15 +16,18 @@ export interface Reachability {
   readonly meanLoss: LinkLoss;
 }
 
-/** Radios between which links are looked for. */
+/** The radios among which links are evaluated. */
 export interface RadioField {
   readonly layer: SpreadLayer;
   readonly rows: RadioRows;
-  /** Whether a receiver that rests would wake to a signal over this link. */
+  /** Whether a signal over this link would wake a duty-cycled receiver. */
   canWake(edge: number, to: number): boolean;
 }
 
-/** What radios reach. @param loss what takes frames beside noise */
+/**
+ * Computes the radios' connectivity.
+ * @param loss frame loss in addition to noise
+ */
 export function radioReachability(field: RadioField, loss: LossModel): Reachability {
   const { rows } = field;
   const noiseLoss: LinkLoss = (from, to) => 1 - successAlone(field, edgeOf(rows, from, to), to);
@@ -32,7 +35,7 @@ export function radioReachability(field: RadioField, loss: LossModel): Reachabil
   return { graph: radioGraph(field), meanLoss };
 }
 
-/** The neighbours of one node in the graph of usable radio links, ascending. */
+/** Returns a node's neighbours over usable radio links, ascending. */
 export function radioNeighbours(field: RadioField, node: number): number[] {
   const { start, split, receiver } = field.rows;
   const found: number[] = [];
@@ -40,14 +43,14 @@ export function radioNeighbours(field: RadioField, node: number): number[] {
   return found;
 }
 
-/** The probability that the longest frame arrives over a link where nothing but noise disturbs it. */
+/** Reception probability of the longest frame without interference. */
 function successAlone({ layer, rows }: RadioField, edge: number, receiver: number): number {
   if (edge < 0) return 0;
   const ratio = rows.power[edge] / rows.noise[receiver];
   return exp(layer.airtimeUs(layer.longestFrameBytes) * layer.success.logPerUs(ratio));
 }
 
-/** Each pair is looked at once, from its earlier node: a node's earlier neighbours then come first by themselves. */
+/** Each pair is tested once, from its lower node, which keeps the adjacency lists sorted. */
 function radioGraph(field: RadioField): Graph {
   const { nodes, start, split, receiver } = field.rows;
   const neighbours: number[][] = Array.from({ length: nodes }, () => []);
@@ -62,7 +65,7 @@ function radioGraph(field: RadioField): Graph {
   return { order: nodes, neighbours };
 }
 
-/** Whether the link over an edge, and the one back, can be used. */
+/** Whether a link is usable in both directions. */
 function isUsable(field: RadioField, from: number, edge: number): boolean {
   const to = field.rows.receiver[edge];
   return reaches(field, edge, to) && reaches(field, edgeOf(field.rows, to, from), from);

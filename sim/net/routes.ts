@@ -1,23 +1,23 @@
 /**
- * Routing trees of least expected transmissions, one for each gateway, and the short addresses within each.
- *
- * Routes are known from the start and cost no traffic, in both directions (a router knows which of its children leads to
- * a node): a fact that favours protocols with routes, listed among the assumptions. They stay as they are, unless nodes look for others
- * (`rpl/`).
+ * Routing tables: one minimum-ETX tree per gateway, with short addresses.
+ * Upward and downward routes exist from the start and cost no traffic, which favours routed protocols and is listed among the assumptions.
+ * They are static unless RPL (`rpl/`) changes them.
  */
 import type { Graph } from "../../models/topology/topology.ts";
 import type { Reachability } from "./reachability.ts";
 import { etxTree, type LinkLoss, NO_PARENT } from "./routing.ts";
 import { ADDRESS_MAX } from "./sixlowpan/address.ts";
 
-/** What a node is to others that look for a way. */
 export interface Waypoint {
   readonly isGateway: boolean;
-  /** Whether it passes nothing on for others; left out: it does. */
+  /** Whether the node never forwards. Default: false. */
   readonly isLeaf?: boolean;
 }
 
-/** The routes of a network. @throws RangeError as {@link Routes} */
+/**
+ * Builds a network's routes.
+ * @throws RangeError as the {@link Routes} constructor does
+ */
 export function routesAmong(
   nodes: readonly Waypoint[],
   { graph, meanLoss }: Reachability,
@@ -30,19 +30,19 @@ export function routesAmong(
 
 export class Routes {
   private readonly parent: Int32Array;
-  /** The gateway of each node's tree: the node itself at a gateway or where there is none. */
+  /** Each node's gateway; the node itself if it is one or has none. */
   private readonly rootOf: Int32Array;
-  /** The root among whose nodes a node's address is unique: that of its tree, or 0 for all. */
+  /** Each node's address space: the root of its tree, or 0 if all share one. */
   private readonly networkOf: Int32Array;
   private readonly address: Int32Array;
-  /** The nodes of each network side by side, in the order of their addresses; where each one's begin. */
+  /** Nodes grouped by network and sorted by address, and each network's offset. */
   private readonly members: Int32Array;
   private readonly firstMember: Int32Array;
 
   /**
-   * @param isLeaf 1 for each node that passes nothing on; left out: there are none
-   * @param isOneNetwork whether nodes keep their address when they change to another gateway's tree
-   * @throws RangeError where a gateway, or the one network, has more nodes than there are short addresses
+   * @param isLeaf 1 for each node that never forwards
+   * @param isOneNetwork whether nodes keep their address when they move to another gateway's tree
+   * @throws RangeError if a network has more nodes than short addresses
    */
   constructor(
     graph: Graph,
@@ -72,7 +72,7 @@ export class Routes {
     return this.parent[node] === NO_PARENT ? undefined : this.parent[node];
   }
 
-  /** The gateway of a node's tree; the node itself where it is one, or has none. */
+  /** A node's gateway; the node itself if it is one or has none. */
   gatewayOf(node: number): number {
     return this.rootOf[node];
   }
@@ -82,14 +82,14 @@ export class Routes {
     return this.address[node];
   }
 
-  /** The node with an address in the network that `node` belongs to, or `undefined`. */
+  /** Resolves an address in the network of `node`. */
   nodeWith(address: number, node: number): number | undefined {
     const network = this.networkOf[node];
     const at = this.firstMember[network] + address - 1;
     return address > 0 && at < this.firstMember[network + 1] ? this.members[at] : undefined;
   }
 
-  /** The neighbour through which a packet goes on to `to`, a node of the same tree: down where it can, else up. */
+  /** The next hop towards `to` in the same tree: down if possible, otherwise up. */
   nextHop(from: number, to: number): number | undefined {
     for (let at = to; at !== NO_PARENT; at = this.parent[at]) {
       if (this.parent[at] === from) return at;
@@ -97,7 +97,7 @@ export class Routes {
     return this.nextHopToGateway(from);
   }
 
-  /** Whether a node is another, or its way to the gateway leads through it. */
+  /** Whether `other` is `node` or one of its ancestors. */
   leadsThrough(node: number, other: number): boolean {
     let at = node;
     while (at !== other && this.parent[at] !== NO_PARENT) at = this.parent[at];
@@ -105,8 +105,8 @@ export class Routes {
   }
 
   /**
-   * A node has another parent from now on, and all behind it come along.
-   * @throws RangeError where the parent's own way leads through the node
+   * Moves a node and its subtree to a new parent.
+   * @throws RangeError if that would create a loop
    */
   turnTo(node: number, parent: number): void {
     if (this.leadsThrough(parent, node)) throw new RangeError(`the way of ${parent} leads through ${node}: a loop`);
@@ -116,18 +116,18 @@ export class Routes {
     for (let one = 0; one < this.rootOf.length; one++) if (this.leadsThrough(one, node)) this.rootOf[one] = root;
   }
 
-  /** All nodes have these parents from now on, whose ways have no loop. Addresses stay, so that all are to be one network. */
+  /** Replaces all parents, which must be loop-free. Addresses are kept, so this requires `isOneNetwork`. */
   replan(parents: Int32Array): void {
     this.parent.set(parents);
     for (let node = 0; node < parents.length; node++) this.rootOf[node] = this.climb(node);
   }
 
-  /** A node has no parent any more. It, and those behind it, still count to their gateway's tree. */
+  /** Detaches a node. It and its subtree still belong to their gateway's tree. */
   lose(node: number): void {
     this.parent[node] = NO_PARENT;
   }
 
-  /** Roots have the first addresses (one has 1), the others of their network the next ones in their order. */
+  /** Numbers each network from 1: roots first, then the other nodes by index. */
   private giveAddresses(): void {
     const given = new Int32Array(this.rootOf.length);
     for (const areRoots of [true, false]) {

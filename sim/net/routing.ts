@@ -1,26 +1,22 @@
 /**
- * Routes towards the gateway: the tree of least expected transmissions.
- *
- * Source: D. De Couto, D. Aguayo, J. Bicket, R. Morris, "A high-throughput path metric for multi-hop wireless routing",
- * MobiCom 2003. The tree is computed once from the known losses and costs no traffic.
+ * Minimum-ETX routing tree towards the gateways, computed once from the known loss rates, without traffic.
+ * Source: D. De Couto, D. Aguayo, J. Bicket, R. Morris, "A high-throughput path metric for multi-hop wireless routing", MobiCom 2003.
  */
 import type { Graph } from "../../models/topology/topology.ts";
 
 /** Probability in [0, 1] that a frame from `from` to its neighbour `to` is lost. */
 export type LinkLoss = (from: number, to: number) => number;
 
-/** A parent's place in the result of a vertex that has none. */
+/** Parent of roots and unreachable vertices. */
 export const NO_PARENT = -1;
 
 /**
- * The next hop of every vertex towards its nearest root, by expected transmission count ETX = 1/((1 − pf)(1 − pr)) summed
- * along the way: the frame has to arrive, and so has its acknowledgement. Among equal costs fewer hops win, then the
- * parent of lower index, so the tree depends on nothing but its arguments. Links that lose everything in one direction
- * are not used. Dijkstra's algorithm: O(E log V).
- *
- * @param isLeaf 1 for each vertex through which no way leads; left out: there are none
- * @returns a parent for each vertex, {@link NO_PARENT} at roots and where no root can be reached
- * @throws RangeError where a loss is no probability or a root no vertex
+ * Computes each vertex's next hop towards its nearest root by Dijkstra's algorithm, in O(E log V). The link cost is ETX = 1/((1 − pf)(1 −
+ * pr)), covering frame and ACK. Ties go to fewer hops, then to the lower parent index. Links with total loss in either direction are not
+ * used.
+ * @param isLeaf 1 for each vertex that never forwards
+ * @returns each vertex's parent, or {@link NO_PARENT}
+ * @throws RangeError if a loss is not a probability or a root is not a vertex
  */
 export function etxTree(
   graph: Graph,
@@ -45,8 +41,8 @@ export function etxTree(
 }
 
 /**
- * The expected transmissions (ETX) of a frame over one link.
- * @throws RangeError where either loss is not in [0, 1]
+ * Returns the ETX of one link.
+ * @throws RangeError if either loss is outside [0, 1]
  */
 export function expectedTransmissions(from: number, to: number, linkLoss: LinkLoss): number {
   const forward = linkLoss(from, to);
@@ -57,14 +53,14 @@ export function expectedTransmissions(from: number, to: number, linkLoss: LinkLo
   return 1 / ((1 - forward) * (1 - reverse));
 }
 
-/** The best way known to each vertex, and a binary heap of the vertices whose best way is not final. */
+/** The best known path to each vertex, with a binary heap of the unsettled vertices. */
 class Paths {
   readonly cost: Float64Array;
   readonly hops: Int32Array;
   readonly parent: Int32Array;
   /** Vertices, least (cost, hops, index) first. */
   readonly #heap: Int32Array;
-  /** Where each vertex stands in the heap; −1 before it was offered, −2 once settled. */
+  /** −1 before a vertex is offered, −2 once it is settled. */
   readonly #place: Int32Array;
   #size = 0;
 
@@ -80,7 +76,7 @@ class Paths {
     return this.#place[vertex] === -2;
   }
 
-  /** Takes the way to an unsettled vertex if it is better than the one known. */
+  /** Relaxes the path to an unsettled vertex. */
   offer(vertex: number, cost: number, hops: number, parent: number): void {
     const difference = cost - this.cost[vertex] || hops - this.hops[vertex] || parent - this.parent[vertex];
     if (difference >= 0) return;
@@ -90,7 +86,7 @@ class Paths {
     this.#rise(this.#place[vertex] >= 0 ? this.#place[vertex] : this.#size++, vertex);
   }
 
-  /** Removes the vertex with the best way and makes that way final; `undefined` where none is left. */
+  /** Removes and settles the vertex with the best path; `undefined` if none is left. */
   settle(): number | undefined {
     if (this.#size === 0) return undefined;
     const best = this.#heap[0];
@@ -109,7 +105,6 @@ class Paths {
     this.#place[vertex] = place;
   }
 
-  /** Moves a vertex from `place` up to where it belongs. */
   #rise(place: number, vertex: number): void {
     let at = place;
     while (at > 0) {
@@ -121,7 +116,6 @@ class Paths {
     this.#put(vertex, at);
   }
 
-  /** Puts a vertex at the top and moves it down to where it belongs. */
   #sink(vertex: number): void {
     let at = 0;
     for (;;) {

@@ -1,4 +1,4 @@
-/** The byte streams of all nodes: one small TCP each, made when it is first needed. */
+/** Byte streams of all nodes, over one lazily created TCP stack per node. */
 import type { StreamId } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "./network.ts";
@@ -7,23 +7,25 @@ import { NO_TIMER } from "./tcp/connection-port.ts";
 import { TcpStack, type TcpWorld } from "./tcp/stack.ts";
 import type { SegmentSizes } from "./tcp/unsent.ts";
 
-/** A gateway serves the connections of its whole network. */
+/** A gateway accepts connections from its whole network. */
 const GATEWAY_CONNECTIONS = 65_535;
-/** uIP's default for the connections of a node (uipopt.h, UIP_TCP_CONNS). */
+/** uIP's default (uipopt.h, UIP_TCP_CONNS). */
 const NODE_CONNECTIONS = 10;
-/** A stream that could not be opened: no connection of a stack has this number. */
+/** ID of a stream that could not be opened; never a valid connection ID. */
 const NO_STREAM: StreamId = 0;
 
-/** What streams stand on. */
 export interface StreamsParts {
   readonly kernel: Kernel;
   readonly routes: Routes;
   readonly segmentSizes: SegmentSizes;
   readonly listener: NetworkListener;
   readonly isGateway: (node: number) => boolean;
-  /** Sends a segment on its way. @param to short address in the network of the node's gateway */
+  /**
+   * Routes a segment.
+   * @param to short address in the node's network
+   */
   readonly send: (node: number, to: number, segment: Uint8Array) => void;
-  /** A node waits for an acknowledgement, or does no more. */
+  /** Signals whether a node is waiting for an ACK. */
   readonly expectAnswer: (node: number, isExpected: boolean) => void;
 }
 
@@ -33,7 +35,7 @@ export class Streams {
   private readonly world: TcpWorld;
   private readonly timerKind: number;
   private readonly refusedKind: number;
-  /** Ports on which streams are asked for: the gateways serve them. */
+  /** Ports that streams were opened to, on which gateways listen. */
   private readonly ports = new Set<number>();
 
   constructor(parts: StreamsParts) {
@@ -45,7 +47,7 @@ export class Streams {
     this.world = this.worldOf(parts);
   }
 
-  /** Opens a stream to the gateway of the node's tree. Where no connection is free it is refused, a moment later. */
+  /** Opens a stream to the node's gateway. If no connection is free, it is refused asynchronously. */
   open(node: number, port: number): StreamId {
     const { kernel, routes, isGateway } = this.parts;
     const gateway = routes.gatewayOf(node);
@@ -69,7 +71,7 @@ export class Streams {
     this.stackOf(node).close(stream);
   }
 
-  /** A segment has reached its destination. */
+  /** Handles a segment that has reached its destination. */
   arrived(node: number, from: number, segment: Uint8Array): void {
     this.stackOf(node).onDatagram(from, segment);
   }

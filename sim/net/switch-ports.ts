@@ -1,22 +1,22 @@
-/** When the ports of a local network are free: each machine's own, and the switch's towards it. Times are exact, parts of a µs included. */
+/** Port occupancy in a switched LAN: each machine's own port, and the switch's output port towards it. Times are fractional µs. */
 import { BITS_PER_BYTE, US_PER_S } from "../base/units.ts";
 import type { LinkMediumSpec, SwitchedSpec } from "./link-spec.ts";
 import { PACKET_BYTES, WINDOW_BYTES, wireBytes } from "./wire.ts";
 
-/** Over Wi-Fi a message goes to the access point, and from there to its addressee. */
+/** Over Wi-Fi, a message goes via the access point. */
 const HOPS = 2;
 
 export class SwitchPorts {
   private readonly usPerByte: number;
   private readonly bufferUs: number;
-  /** For a whole packet. */
+  /** Serialisation time of a full packet. */
   private readonly packetUs: number;
   private readonly sharesChannel: boolean;
   private readonly ownFreeUs: Float64Array;
   private readonly switchFreeUs: Float64Array;
-  /** When the switch has passed on what piled up for each machine. */
+  /** When the switch's backlog for each machine is drained. */
   private readonly heldUntilUs: Float64Array;
-  /** By edge, the same for one connection, and how many bytes of it that are. */
+  /** The same per connection (edge), and that backlog's size. */
   private readonly connectionHeldUntilUs: Float64Array;
   private readonly connectionBytes: Float64Array;
 
@@ -32,12 +32,12 @@ export class SwitchPorts {
     this.connectionBytes = new Float64Array(edges);
   }
 
-  /** For how long a message of so many bytes takes its sender's port, or the channel, µs. */
+  /** Time for which a message occupies its sender's port or the shared channel. */
   takesUs(bytes: number): number {
     return wireBytes(bytes) * this.usPerByte * (this.sharesChannel ? HOPS : 1);
   }
 
-  /** A message leaves its sender as soon as the port is free. Returns when its last byte has, µs. */
+  /** Sends a message as soon as the port is free, and returns when its last byte leaves. */
   leave(node: number, bytes: number, nowUs: number): number {
     const port = this.sharesChannel ? 0 : node;
     this.ownFreeUs[port] = Math.max(this.ownFreeUs[port], nowUs) + this.takesUs(bytes);
@@ -45,15 +45,15 @@ export class SwitchPorts {
   }
 
   /**
-   * A message whose last byte left its sender at `leftUs` goes on over an edge to its addressee, unless the port's buffer is full.
-   * @returns how many of its bytes found no room
+   * Forwards a message whose last byte left its sender at `leftUs`.
+   * @returns the number of bytes dropped because the output buffer is full
    */
   pass(to: number, edge: number, bytes: number, leftUs: number): number {
     if (this.sharesChannel) {
       this.switchFreeUs[to] = leftUs;
       return 0;
     }
-    // The switch passes a packet on once it has all of it, while the rest still comes.
+    // Store and forward per packet, so forwarding starts while the rest is still arriving.
     const startUs = leftUs - this.takesUs(bytes);
     const firstUs = startUs + this.takesUs(Math.min(bytes, PACKET_BYTES));
     const lost = this.lost(to, edge, bytes, startUs, firstUs);
@@ -61,16 +61,14 @@ export class SwitchPorts {
     return lost;
   }
 
-  /**
-   * Only what a connection may send before it hears of its arrival piles up in the buffer; the rest comes as fast as the port lets it go.
-   */
+  /** Only one congestion window per connection can queue in the buffer; the rest is ACK-clocked at the port's rate. */
   private lost(to: number, edge: number, bytes: number, startUs: number, firstUs: number): number {
     const held = startUs < this.connectionHeldUntilUs[edge] ? this.connectionBytes[edge] : 0;
     const burst = Math.min(bytes, WINDOW_BYTES - held);
     if (burst <= 0) return 0;
     const waitsUntilUs = Math.max(this.heldUntilUs[to], firstUs);
     const excessUs = waitsUntilUs - startUs - Math.max(this.bufferUs, this.packetUs);
-    // Half a packet too much is none: times are rounded, and buffers are not so exact.
+    // Round to whole packets: neither times nor buffer sizes are more precise.
     const lost = Math.min(burst, Math.max(0, Math.round(excessUs / this.packetUs)) * PACKET_BYTES);
     if (lost === burst) return lost;
     this.heldUntilUs[to] = waitsUntilUs + this.takesUs(burst - lost);
@@ -79,7 +77,7 @@ export class SwitchPorts {
     return lost;
   }
 
-  /** When all that has passed to a machine is there, µs. */
+  /** When everything forwarded to a machine has arrived. */
   passedUs(to: number): number {
     return this.switchFreeUs[to];
   }

@@ -1,10 +1,8 @@
 /**
- * A local network on which programs talk over TCP: each message arrives whole, and after those before it on the same way.
- *
- * A machine's port sends one message after another, and the switch passes them on to a port that several senders may share: see
- * {@link SwitchPorts}. A message is two events: its last byte has left its sender, and it is there. Acknowledgements take no room.
- *
- * What is lost is sent again: a round trip after something later got through (RFC 6675), or after a timeout (see {@link waitUs}).
+ * Message-level model of TCP over a switched LAN: messages arrive complete and in order per connection.
+ * A machine's port sends one message at a time, and senders may contend for a switch output port (see {@link SwitchPorts}). A message is
+ * two events: departure of its last byte, and arrival. ACKs use no bandwidth. Losses are retransmitted one RTT after later data gets
+ * through (RFC 6675), or after a timeout ({@link lossDetectionUs}).
  */
 
 import { pow } from "../base/maths.ts";
@@ -21,14 +19,14 @@ import { NO_TRANSMISSION, TransmissionPool } from "./transmission.ts";
 import { TransmissionQueues } from "./transmission-queues.ts";
 import { packetsOf, WINDOW_BYTES, wireBytes } from "./wire.ts";
 
-/** Linux probes for the loss of the last of several packets after two round trips and two ticks of 4 ms (tcp_schedule_loss_probe; RFC 8985, 7). */
+/** Linux sends a tail loss probe after two RTTs plus two 4 ms ticks (tcp_schedule_loss_probe; RFC 8985, 7). */
 const PROBE_US = 8000;
 /** Linux, TCP_RTO_MAX. */
 const LONGEST_TIMEOUT_US = 120_000_000;
-/** Linux, tcp_retries2: after so many the connection is closed, and what it held is gone. */
+/** Linux, tcp_retries2: after this many tries, the connection closes and its data is lost. */
 const TRIES = 15;
 
-/** Where a message is. */
+/** Message states. */
 const UNDER_WAY = 0;
 const LOST = 1;
 const PASSED = 2;
@@ -45,7 +43,7 @@ export class SwitchedLinks implements ChanceCarrier {
   private readonly chance: LinkChance;
   private readonly ports: SwitchPorts;
   private readonly counts: LinkCounts;
-  /** By edge, messages that are not delivered yet, in the order in which they were sent. */
+  /** Undelivered messages by edge, in sending order. */
   private readonly connections: TransmissionQueues;
   /** By transmission. */
   private readonly places: number[] = [];
@@ -72,7 +70,7 @@ export class SwitchedLinks implements ChanceCarrier {
     return this.spec.graph.neighbours[node];
   }
 
-  /** What a network card takes is part of its machine. */
+  /** A network card's power is included in its machine's. */
   receivingUs(): number {
     return 0;
   }
@@ -89,7 +87,7 @@ export class SwitchedLinks implements ChanceCarrier {
     this.parts.ledger.setRadio(node, STATE.listen, this.parts.kernel.nowUs);
   }
 
-  /** What the machine has not got through yet is gone, and what would have come behind it. */
+  /** Discards the machine's messages from the first that has not been forwarded. */
   nodeDown(node: number): void {
     for (let edge = this.chance.start[node]; edge < this.chance.start[node + 1]; edge++) this.close(edge);
   }
@@ -100,7 +98,7 @@ export class SwitchedLinks implements ChanceCarrier {
     this.enqueue(node, edge, frame, token, NO_TRANSMISSION);
   }
 
-  /** One message to each. */
+  /** Sends one message to each neighbour. */
   broadcast(node: number, frame: Uint8Array, token: number, except: Address | undefined): void {
     const { start, target } = this.chance;
     let first = NO_TRANSMISSION;
@@ -132,7 +130,7 @@ export class SwitchedLinks implements ChanceCarrier {
     kernel.after(Math.ceil(message.endUs) - kernel.nowUs, sender, this.leftKind, index);
   }
 
-  /** A message's last byte has left its sender: what becomes of it is known now. */
+  /** Decides a message's outcome when its last byte leaves the sender. */
   private leaves(node: number, index: number): void {
     const { kernel, listener } = this.parts;
     const message = this.pool.at(index);
@@ -154,13 +152,13 @@ export class SwitchedLinks implements ChanceCarrier {
         kernel.after(Math.max(1, atUs - kernel.nowUs), to, this.arrivalKind, index);
         this.tellOfLoss(edge);
       }
-      // Told once, though it may leave several times.
+      // Reported only for the first transmission.
       if (message.retriesLeft === TRIES) listener.sendEnded(node, token, "sent");
     }
     this.pool.release(index);
   }
 
-  /** Half a round trip, µs: all orders of magnitude in its range are equally likely, so that long delays are rare. */
+  /** One-way delay, log-uniform over its range so that long delays are rare. */
   private delayUs(edge: number): number {
     const [shortestUs, longestUs] = this.spec.latencyUs;
     const delayUs = this.chance.latencyUs(edge);
@@ -168,7 +166,10 @@ export class SwitchedLinks implements ChanceCarrier {
     return shortestUs * pow(longestUs / shortestUs, (delayUs - shortestUs) / (longestUs - shortestUs));
   }
 
-  /** Only the first that is missing on its way has a timeout: it then tells of the others. @param bytes of which it lost some */
+  /**
+   * Only a connection's first missing message has a timer; its retransmission triggers the others.
+   * @param bytes size of the attempt that lost data
+   */
   private lose(edge: number, index: number, why: FrameOutcome, bytes: number): void {
     const { sender, to, retriesLeft } = this.pool.at(index);
     this.places[index] = LOST;
@@ -177,8 +178,8 @@ export class SwitchedLinks implements ChanceCarrier {
   }
 
   /**
-   * How long TCP takes to notice a loss: a round trip where more of the message came behind it; the time of a probe where it was the end of
-   * several packets; else a timeout, which doubles each time (RFC 6298, 5.5).
+   * One RTT if more of the message followed the loss; the probe timeout for the tail of several packets; otherwise the RTO, doubled on each
+   * try (RFC 6298, 5.5).
    */
   private waitUs(index: number, bytes: number, tries: number): number {
     const { timeoutUs } = this.switched;
@@ -192,7 +193,7 @@ export class SwitchedLinks implements ChanceCarrier {
     return this.spec.latencyUs[0] + this.spec.latencyUs[1];
   }
 
-  /** Something got through: its acknowledgement tells the sender what is missing before it, or opens the way for what waits behind it. */
+  /** After a message gets through, its ACK reveals the first lost one, which is resent one RTT later. */
   private tellOfLoss(edge: number): void {
     const missing = this.firstMissing(edge);
     if (missing !== NO_TRANSMISSION && this.places[missing] === LOST) this.sendLater(missing, this.roundTripUs);
@@ -210,7 +211,7 @@ export class SwitchedLinks implements ChanceCarrier {
     this.parts.kernel.after(Math.max(1, waitUs), sender, this.againKind, index, retriesLeft);
   }
 
-  /** @param retriesLeft what were left when this was planned: of several plans the first counts */
+  /** @param retriesLeft its value when this was scheduled, so that only the first of several timers acts */
   private sendAgain(index: number, retriesLeft: number): void {
     const message = this.pool.at(index);
     if (!message.cut && this.places[index] === LOST && message.retriesLeft === retriesLeft) {
@@ -232,7 +233,7 @@ export class SwitchedLinks implements ChanceCarrier {
     this.pool.release(index);
   }
 
-  /** Hands over what is there, up to the first that is missing; who is down gets nothing. */
+  /** Delivers arrived messages in order, up to the first gap. A node that is down gets nothing. */
   private deliver(edge: number): void {
     const { ledger, listener } = this.parts;
     for (
@@ -251,7 +252,7 @@ export class SwitchedLinks implements ChanceCarrier {
     return this.parts.ledger.isUp(sender) ? "link-loss" : "sender-died";
   }
 
-  /** Everything from the first message that is missing is gone. */
+  /** Discards everything from the first missing message on. */
   private close(edge: number): void {
     for (let index = this.firstMissing(edge); index !== NO_TRANSMISSION; ) {
       const message = this.pool.at(index);

@@ -1,7 +1,4 @@
-/**
- * The transmissions that wait at each node, first come first: lists through the transmissions themselves, so that a node
- * without any holds three words.
- */
+/** Per-node FIFO queues of transmissions. The lists are intrusive, so an empty queue takes three words. */
 import { NO_TRANSMISSION, type TransmissionPool } from "./transmission.ts";
 
 export class TransmissionQueues {
@@ -21,7 +18,7 @@ export class TransmissionQueues {
     return this.lengths[node];
   }
 
-  /** The one in front, or {@link NO_TRANSMISSION}. */
+  /** The head of the queue, or {@link NO_TRANSMISSION}. */
   first(node: number): number {
     return this.heads[node];
   }
@@ -32,7 +29,7 @@ export class TransmissionQueues {
     return at !== NO_TRANSMISSION;
   }
 
-  /** @param index of a transmission that waits nowhere */
+  /** @param index a transmission that is in no queue */
   push(node: number, index: number): void {
     this.pool.at(index).next = NO_TRANSMISSION;
     if (this.tails[node] === NO_TRANSMISSION) this.heads[node] = index;
@@ -41,7 +38,7 @@ export class TransmissionQueues {
     this.lengths[node]++;
   }
 
-  /** Takes one out, wherever it stands; nothing happens where it does not wait at this node. */
+  /** Removes a transmission from any position, if it is in this node's queue. */
   remove(node: number, index: number): void {
     let before = NO_TRANSMISSION;
     let at = this.heads[node];
@@ -57,13 +54,13 @@ export class TransmissionQueues {
     this.lengths[node]--;
   }
 
-  /** Takes one out and lets go of it. */
+  /** Removes and releases a transmission. */
   drop(node: number, index: number): void {
     this.remove(node, index);
     this.pool.release(index);
   }
 
-  /** Drops all that wait at a node. */
+  /** Drops all of a node's queued transmissions. */
   clear(node: number): void {
     while (this.heads[node] !== NO_TRANSMISSION) this.drop(node, this.heads[node]);
   }

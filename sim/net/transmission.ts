@@ -1,10 +1,10 @@
-/** Frames on their way, pooled: nothing is allocated per frame once the pool has grown. */
+/** Pool and queues of reference-counted transmissions, so that steady state allocates nothing. */
 import { FrameBuffers } from "./frame-buffers.ts";
 
-/** One frame handed to the network, through all its repetitions. */
+/** One frame, through all its retries. */
 export interface Transmission {
   sender: number;
-  /** The addressee, or −1 for all in range. */
+  /** The destination, or −1 for a broadcast. */
   to: number;
   frame: Uint8Array;
   token: number;
@@ -12,22 +12,21 @@ export interface Transmission {
   startUs: number;
   endUs: number;
   latencyUs: number;
-  /** How many transmissions its sender had begun before it at the same instant. */
+  /** Index among the transmissions that its sender began at the same instant. */
   repeat: number;
-  /** Whether the sender died before the frame's end. */
+  /** Whether the sender died before the end of the frame. */
   cut: boolean;
-  /** Whether its addressee has it: repetitions are then for want of an acknowledgement. */
+  /** Whether the destination has the frame, so that retries are due to lost ACKs. */
   isKnown: boolean;
   references: number;
-  /** Whether the frame lies in a buffer of the pool, which is free again with it. */
+  /** Whether the frame is in a pooled buffer that is released with it. */
   isOurs: boolean;
-  /** The first of the transmissions of its frame, where there are several, or {@link NO_TRANSMISSION}. */
+  /** The first transmission of the same frame, or {@link NO_TRANSMISSION}. */
   first: number;
-  /** The one behind it in its sender's queue, or {@link NO_TRANSMISSION}. */
+  /** The next in the sender's queue, or {@link NO_TRANSMISSION}. */
   next: number;
 }
 
-/** No transmission. */
 export const NO_TRANSMISSION = -1;
 
 const NO_BYTES = new Uint8Array(0);
@@ -37,12 +36,12 @@ export class TransmissionPool {
   private readonly free: number[] = [];
   private readonly frameBuffers = new FrameBuffers();
 
-  /** A buffer for a frame of so many bytes: it is free again with the transmissions of that frame, which has to be the next. */
+  /** Lends a frame buffer, which the next transmission must use and which is freed with it. */
   buffer(bytes: number): Uint8Array {
     return this.frameBuffers.give(bytes);
   }
 
-  /** A fresh transmission with one reference: its sender's. */
+  /** Allocates a transmission with one reference, the sender's. */
   take(sender: number, to: number, frame: Uint8Array, token: number, retriesLeft: number): number {
     let index = this.free.pop();
     if (index === undefined) {
@@ -81,7 +80,7 @@ export class TransmissionPool {
     return index;
   }
 
-  /** A transmission is one more of the frame of another, which has not been released yet. */
+  /** Marks a transmission as sharing the frame of `first`, which it keeps alive. */
   follow(index: number, first: number): void {
     this.all[index].first = first;
     this.retain(first);
@@ -91,7 +90,7 @@ export class TransmissionPool {
     return this.all[index];
   }
 
-  /** An event refers to the transmission until it fires. */
+  /** Adds a reference, such as that of a pending event. */
   retain(index: number): void {
     this.all[index].references++;
   }

@@ -1,2 +1,2 @@
-/** The token of frames whose outcome nobody waits for. Radios count tokens of their own down from −1: the last of 32 bits is none of them. */
+/** Token of frames whose outcome is not needed. Radios count their internal tokens down from −1, so the minimum 32-bit integer is free. */
 export const UNTOLD = -2_147_483_648;

@@ -1,19 +1,19 @@
-/** What a message of TCP takes on an Ethernet. */
+/** Size of a TCP message on Ethernet. */
 
-/** The most that a packet carries, bytes: 1,500 (IEEE 802.3) without the headers of IPv4 and TCP. */
+/** MSS: 1,500 bytes (IEEE 802.3) minus the IPv4 and TCP headers. */
 export const PACKET_BYTES = 1460;
-/** Beside that: preamble 8, MAC header 14, checksum 4, gap 12 (IEEE 802.3), IPv4 20 (RFC 791), TCP 20 (RFC 9293). */
+/** Overhead per packet: preamble 8, MAC header 14, FCS 4, gap 12 (IEEE 802.3), IPv4 20 (RFC 791), TCP 20 (RFC 9293). */
 export const PACKET_HEADER_BYTES = 78;
 
-/** What a sender may send before it hears of its arrival: ten packets (RFC 6928; Linux, TCP_INIT_CWND). */
+/** Initial congestion window of ten packets (RFC 6928; Linux, TCP_INIT_CWND). */
 export const WINDOW_BYTES = 10 * PACKET_BYTES;
 
-/** Packets of a message of so many bytes. */
+/** Returns the number of packets in a message. */
 export function packetsOf(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / PACKET_BYTES));
 }
 
-/** What a message of so many bytes takes on the wire, headers and gaps included. */
+/** Returns a message's size on the wire, including headers and gaps. */
 export function wireBytes(bytes: number): number {
   return bytes + packetsOf(bytes) * PACKET_HEADER_BYTES;
 }

@@ -1,6 +1,6 @@
 /**
- * What nodes read wrongly: messages whose bytes have changed, unknown to every checksum. Protocols get them instead of the right ones.
- * Headers of the network stay right: what is wrong there loses a packet, or takes it elsewhere, where a checksum of its own tells.
+ * Corruption fault: bit errors that pass all lower-layer checksums and reach the protocol.
+ * Network headers stay intact, since corrupting them would only lose the packet or misroute it to where a checksum fails.
  */
 import { deriveKeyFrom, uniformAt } from "../base/chance.ts";
 import { CurrentFaults, sidesOfStruck } from "../faults/current-faults.ts";
@@ -12,22 +12,22 @@ import type { LinkIdentities } from "./link-identities.ts";
 import type { NetworkListener } from "./network.ts";
 
 /**
- * Bits that change in a message: the fewest that the checksum of IEEE 802.15.4 can miss (Koopman and Chakravarty, "Cyclic redundancy
- * code polynomial selection for embedded networks", DSN 2004: CRC-16-CCITT has a Hamming distance of 4 in frames of such a length).
+ * Bits flipped per message: the fewest that the IEEE 802.15.4 FCS can miss. CRC-16-CCITT has Hamming distance 4 at such lengths (Koopman
+ * and Chakravarty, "Cyclic redundancy code polynomial selection for embedded networks", DSN 2004).
  */
 const CHANGED_BITS = 4;
-/** Draws for one message: whether it is struck, and which bits. */
+/** Draws per message: whether it is affected, and which bits. */
 const DRAWS = 1 + CHANGED_BITS;
 
 interface Parts {
   readonly kernel: Pick<Kernel, "nowUs">;
   readonly nodeKeys: { readonly length: number };
   readonly tellsWrongBytes: () => boolean;
-  /** Gets the faults that change anything. */
+  /** Collects the faults that had an effect. */
   readonly felt: Set<WorldFault>;
 }
 
-/** Passes on to nodes what the network tells, with what they read wrongly. */
+/** Wraps a network listener with the corruption faults, if there are any. */
 export function wrongBytesBefore(
   nodes: NetworkListener,
   faults: readonly WorldFault[] | undefined,
@@ -48,7 +48,7 @@ export function wrongBytesBefore(
       if (bytes === datagram || !parts.tellsWrongBytes()) nodes.datagramArrived(node, bytes, from);
       else nodes.malformed(node);
     },
-    // Of a stream, each part that arrives is a message. Chance takes it for one of the node with itself.
+    // Each chunk of a stream counts as a message, and uses the RNG key of the node's link to itself.
     streamData: (node, stream, bytes) => nodes.streamData(node, stream, read(node, bytes, node)),
     sendEnded: (node, token, outcome) => nodes.sendEnded(node, token, outcome),
     malformed: (node) => nodes.malformed(node),
@@ -60,7 +60,7 @@ export function wrongBytesBefore(
   };
 }
 
-/** Gives the bytes of a message as a node reads them: the same array where they are right. */
+/** Returns a function that corrupts a copy of a message, or returns the same array if it is unaffected. */
 function readerOf(faults: readonly ChangesBytes[], links: LinkIdentities, parts: Parts) {
   const count = parts.nodeKeys.length;
   const changing = new CurrentFaults(faults, parts.kernel, (fault) => sidesOfStruck(fault, count));

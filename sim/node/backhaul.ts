@@ -1,19 +1,19 @@
-/** The network behind the gateways, by wire or mobile radio: it reaches all of them, costs nodes nothing and loses nothing. */
+/** The wired or cellular backhaul between gateways: lossless, with no energy cost to nodes. */
 import type { PlainData, ProtocolNode } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 
-/** Own choice: the way over the Internet to a server and back, within a country. */
+/** Our choice: a domestic Internet round trip to a server. */
 const DELAY_US = 50_000;
 
 export class Backhaul {
   private readonly kernel: Pick<Kernel, "after">;
   private readonly gateways: readonly number[];
   private readonly kind: number;
-  /** Messages under way by their numbers, and how many gateways still await each. */
+  /** Messages in transit by ID, with the number of gateways yet to receive each. */
   private readonly messages = new Map<number, { readonly message: PlainData; awaited: number }>();
   private count = 0;
 
-  /** @param nodeOf the protocol's node at a gateway, or `undefined` while that is down */
+  /** @param nodeOf a gateway's protocol instance, or `undefined` while it is down */
   constructor(
     kernel: Pick<Kernel, "after" | "register">,
     gateways: readonly number[],
@@ -28,7 +28,7 @@ export class Backhaul {
     });
   }
 
-  /** A gateway tells all others. */
+  /** Sends a message to all other gateways. */
   send(from: number, message: PlainData): void {
     const { gateways, messages, kernel } = this;
     if (gateways.length < 2 || !gateways.includes(from)) return;

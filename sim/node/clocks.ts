@@ -1,11 +1,11 @@
-/** The nodes' clocks, each a little fast or slow. */
+/** Per-node clocks with constant drift, and a variant with injected clock faults. */
 import type { WorldSpec } from "../world-spec.ts";
 
 const PER_MILLION = 1e6;
 const US_PER_MS = 1000;
 
 export class Clocks {
-  /** As in the description, whose objects lie further away. */
+  /** Copied from the spec for memory locality. */
   private readonly driftsPpm: Float64Array;
   protected readonly epochUs: number;
 
@@ -14,32 +14,32 @@ export class Clocks {
     this.epochUs = spec.epochMs * US_PER_MS;
   }
 
-  /** By how much a node's clock runs fast (or, negative, slow), parts per million. */
+  /** Clock drift in ppm; positive is fast. */
   driftPpm(node: number): number {
     return this.driftsPpm[node];
   }
 
-  /** What a node's clock shows at an instant of the run, µs since the Unix epoch; whole. It never runs backwards. */
+  /** Converts simulation time to a node's local time, integer µs since the Unix epoch. Monotonic. */
   localUs(node: number, atUs: number): number {
     return this.epochUs + atUs + Math.floor((atUs * this.driftsPpm[node]) / PER_MILLION);
   }
 
-  /** What a node takes for the time of day now, where its clock shows this; µs since the Unix epoch. */
+  /** The node's current wall-clock time for a local time, µs since the Unix epoch. */
   timeOfDayUs(_node: number, localUs: number): number {
     return localUs;
   }
 
-  /** When a node's clock shows this, µs of the run; not whole. */
+  /** Converts local time to simulation time, fractional µs. */
   runUs(node: number, localUs: number): number {
     return (localUs - this.epochUs) / this.rate(node);
   }
 
-  /** How long a time of the run is by a node's clock, µs; whole. */
+  /** Converts a simulated duration to a node's local clock, integer µs. */
   elapsedUs(node: number, durationUs: number): number {
     return Math.round(durationUs * this.rate(node));
   }
 
-  /** How fast a node's clock runs: 1 is right. */
+  /** Clock rate; 1 is nominal. */
   rate(node: number): number {
     return 1 + this.driftPpm(node) / PER_MILLION;
   }

@@ -5,10 +5,9 @@ import type { Keys } from "../base/keys.ts";
 export class Draws {
   private readonly nodeKeys: Keys;
   private key: Key;
-  /** How many each node has asked for; no room before one does. */
+  /** Draws made per node; allocated on first use. */
   private counts = new Uint32Array(0);
 
-  /** @param nodeKeys one for each node */
   constructor(nodeKeys: Keys, seed: string) {
     this.nodeKeys = nodeKeys;
     this.key = keyOf(seed, "node");
@@ -20,7 +19,7 @@ export class Draws {
     return uniform(deriveKeyFrom(this.key, this.nodeKeys.at(node)), this.counts[node]++);
   }
 
-  /** From now on draws are another seed's. */
+  /** Switches to another seed for all later draws. */
   reseed(seed: string): void {
     this.key = keyOf(seed, "node");
   }

@@ -1,4 +1,4 @@
-/** Passes network events on to a node's protocol. */
+/** Dispatches network events to each node's protocol instance. */
 
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Address, Fact, ProtocolNode, SendOutcome, StreamClosure, StreamId } from "../host.ts";
@@ -6,12 +6,11 @@ import type { Kernel } from "../kernel/kernel.ts";
 import type { NetworkListener } from "../net/network.ts";
 import type { Clocks } from "./clocks.ts";
 
-/** What nodes are, and what of the world they are told through. */
 export interface NodeEventsParts {
   readonly kernel: Pick<Kernel, "nowUs">;
   readonly clocks: Clocks;
   readonly ledger: Pick<EnergyLedger, "isUp">;
-  /** Changed as nodes boot. */
+  /** Updated as nodes boot. */
   readonly protocolNodes: readonly ProtocolNode[];
   readonly note: (node: number, fact: Fact) => void;
   readonly random: (node: number) => number;
@@ -69,7 +68,7 @@ export class NodeEvents implements NetworkListener {
     return this.parts.random(node);
   }
 
-  /** How long ago it was by the sender's clock, µs. */
+  /** Time since sending, µs on the sender's clock. */
   private ageUs(from: Address, sentUs: number): number {
     return this.parts.clocks.elapsedUs(from, this.parts.kernel.nowUs - sentUs);
   }

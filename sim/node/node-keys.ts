@@ -1,4 +1,4 @@
-/** The keys of a world's nodes: chance and digests know nodes by their names. */
+/** Derives a key from each node's name, for RNG streams and digests. */
 import { deriveKey, keyOf } from "../base/chance.ts";
 import { Keys } from "../base/keys.ts";
 import type { WorldSpec } from "../world-spec.ts";

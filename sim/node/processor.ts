@@ -1,8 +1,7 @@
 /**
- * The processors of all nodes: what computation costs in time and energy.
- *
- * Each sample costs the protocol's work at the instant at which it is taken, silent or not; that part needs no events and
- * is a closed form of the number of samples. Other work is done one piece after the other.
+ * CPU model for all nodes: the time and energy cost of computation.
+ * Every sample costs the protocol's per-sample work when taken, even if suppressed. That cost is computed in closed form from the sample
+ * count, without events. Other jobs run in FIFO order.
  */
 import {
   type ComputingParts,
@@ -16,7 +15,6 @@ import { Reading } from "../energy/reading.ts";
 import type { Work } from "../host.ts";
 import type { Kernel } from "../kernel/kernel.ts";
 
-/** What the processors report back. */
 export interface ProcessorListener {
   /** A node's processor starts or stops computing at the present instant. */
   beforeLoadChange(node: number): void;
@@ -24,21 +22,20 @@ export interface ProcessorListener {
   workDone(node: number, token: number): void;
 }
 
-// What a node's line holds. The first four hold from one sample to the next.
-/** After when and up to when that is, µs; how many samples were taken before, and when the last of them is computed, µs. */
+// Offsets in a node's cache line. The first four are valid between two samples.
+/** Bounds of that interval (µs), samples taken before it, and when the last one finishes computing (µs). */
 const AFTER = 0;
 const UNTIL = 1;
 const TAKEN = 2;
 const COMPUTED = 3;
-/** Time spent on other work that is done, and since when there is some in course, or NaN, µs. */
+/** Total time of completed jobs, and start of the running job or NaN, µs. */
 const DONE = 4;
 const RUNNING_SINCE = 5;
-/** The first sample that it takes, or `Infinity` while it is not up. */
+/** Ordinal of the first sample since boot, or `Infinity` while down. */
 const FIRST_ORDINAL = 6;
-/** Which of the kinds of processors computes. */
+/** Index into `kinds`. */
 const KIND = 7;
 
-/** A node with a sensor, or without. */
 interface Sensing {
   readonly sensor: SensorSeries | undefined;
 }
@@ -52,17 +49,17 @@ export class Processors {
   private readonly kernel: Kernel;
   private readonly listener: ProcessorListener;
   private readonly nodes: readonly Sensing[];
-  /** The kinds of processors, and what one sample costs with each, µs. */
+  /** Processor types, and the time per sample on each, µs. */
   private readonly kinds: Processor[] = [];
   private readonly kindSampleUs: number[] = [];
   private readonly jobs: (Job[] | undefined)[] = [];
   private readonly doneKind: number;
-  /** How often each node went down, modulo 256: work is done in the life in which it began. */
+  /** Power-down count modulo 256; invalidates jobs from before a reboot. */
   private readonly life: Uint8Array;
-  /** By node: batteries ask at each change of load. */
+  /** One cache line per node: batteries read it at every load change. */
   private readonly lines: Float64Array;
   private readonly reading = new Reading();
-  /** How long the job took whose end a node is reacting to at this moment, µs; 0 at all other times. */
+  /** Duration of the job whose completion is being handled, µs; otherwise 0. */
   private endedUs = 0;
 
   constructor(
@@ -76,7 +73,7 @@ export class Processors {
     this.listener = listener;
     this.nodes = nodes;
     this.lines = cacheLines(nodes.length);
-    // No closure: it would share its context with the handler below, and the list would stay.
+    // Plain loop: a closure would share its context with the handler below and retain `processors`.
     for (let node = 0; node < nodes.length; node++) {
       if (node === 0 || processors[node] !== processors[node - 1]) {
         this.kinds.push(processors[node]);
@@ -93,22 +90,22 @@ export class Processors {
     });
   }
 
-  /** What computes at a node. */
+  /** A node's processor. */
   of(node: number): Processor {
     return this.kinds[this.lines[(node << LINE_BITS) + KIND]];
   }
 
-  /** What one sample costs at a node, µs. */
+  /** Processing time per sample, µs. */
   sampleUs(node: number): number {
     return this.kindSampleUs[this.lines[(node << LINE_BITS) + KIND]];
   }
 
-  /** For how long a node that publishes at this moment worked on the message, µs: on its sample, and on a job that has just ended. */
+  /** Processing time behind a message published now, µs: its sample plus any job just finished. */
   encodingUs(node: number): number {
     return this.sampleUs(node) + this.endedUs;
   }
 
-  /** The part of it that waking the processor took, µs. */
+  /** The processor wake-up part of {@link encodingUs}, µs. */
   wakingUs(node: number): number {
     return this.of(node).wakeUs * (Math.sign(this.sampleUs(node)) + Math.sign(this.endedUs));
   }
@@ -122,7 +119,7 @@ export class Processors {
     this.lines[at + UNTIL] = Number.NEGATIVE_INFINITY;
   }
 
-  /** The node is dead: its queue is gone. What it computed until now stays booked. */
+  /** Drops the node's job queue. Busy time so far stays counted. */
   powerDown(node: number): void {
     const nowUs = this.kernel.nowUs;
     const at = node << LINE_BITS;
@@ -134,7 +131,7 @@ export class Processors {
     this.life[node]++;
   }
 
-  /** Asks for work beyond that of the samples. */
+  /** Queues a job in addition to the per-sample work. */
   work(node: number, work: Work, token: number): void {
     const job: Job = { durationUs: workDurationUs(work, this.of(node)), token };
     const queue = this.jobs[node];
@@ -161,7 +158,7 @@ export class Processors {
     return reading.busyUs;
   }
 
-  /** Reads the time spent computing. */
+  /** Writes the busy time at `reading.atUs` into `reading`. */
   readBusy(node: number, reading: Reading): void {
     const { atUs } = reading;
     const { lines } = this;
@@ -190,7 +187,7 @@ export class Processors {
     return lines[at + TAKEN] > 0 && lines[at + COMPUTED] > nowUs;
   }
 
-  /** Enters the stretch of a node that holds a time. */
+  /** Caches the interval between samples that contains `atUs`. */
   private enter(node: number, atUs: number): void {
     const { lines } = this;
     const at = node << LINE_BITS;
@@ -229,7 +226,7 @@ export class Processors {
   }
 }
 
-/** What computes in each node; nodes of one kind that follow each other share one object. */
+/** Selects each node's processor; consecutive nodes with the same hardware share one object. */
 export function processorsOf(nodes: readonly ComputingParts[], sampleWork: Work): Processor[] {
   const processors: Processor[] = [];
   nodes.forEach((node, index) => {

@@ -1,4 +1,4 @@
-/** The rhythms that nodes report: for observers, and for radios that follow their nodes. */
+/** Forwards nodes' wake-up phase and period to observers and to protocol-steered radios. */
 import type { Steering } from "../net/carrier.ts";
 import type { Watch } from "../watch.ts";
 import type { Clocks } from "./clocks.ts";
@@ -8,19 +8,19 @@ export class Rhythms {
   private readonly watch: Watch;
   private readonly steering: Steering | undefined;
 
-  /** @param steering the radios that follow their nodes, where there are any */
+  /** @param steering the protocol-steered radios, if any */
   constructor(clocks: Clocks, watch: Watch, steering: Steering | undefined) {
     this.clocks = clocks;
     this.watch = watch;
     this.steering = steering;
   }
 
-  /** Time between two channel checks of radios that follow their nodes, µs of each node's clock. */
+  /** Channel check interval of steered radios, µs on the local clock. */
   get checkIntervalUs(): number | undefined {
     return this.steering?.checkIntervalUs;
   }
 
-  /** As the host's `keepRhythm`, by the node's own clock. */
+  /** Implements the host's `keepRhythm`; times are on the node's clock. */
   keep(node: number, beatUs: number, periodUs: number, guardUs: number | undefined): void {
     const beat = this.clocks.runUs(node, beatUs);
     this.watch.keptRhythm(node, beat, periodUs / this.clocks.rate(node), guardUs);

@@ -1,11 +1,10 @@
 /**
- * What messages say that tell no time, such as bare numbers, so that the record knows which reading a receiver has got: the first
- * with that value after the last one that it got. Where messages were lost and values stay the same, that is an earlier one of the same
- * value, until the value changes.
+ * History of values published without a timestamp. A received value is matched to the first equal one after the receiver's previous
+ * reading. After losses, a constant value matches an earlier reading until it changes.
  */
 import { stored } from "../base/stored.ts";
 
-/** More than clients and broker hold for one receiver. */
+/** More than clients and broker buffer for one receiver. */
 const KEPT = 2048;
 
 interface Said {
@@ -14,7 +13,7 @@ interface Said {
 }
 
 export class SaidValues {
-  /** By origin, in the order of time. */
+  /** By origin, in time order. */
   private readonly said = new Map<string, Said[]>();
 
   add(origin: string, timestampMs: number, value: number): void {
@@ -23,7 +22,7 @@ export class SaidValues {
     if (of.length === 2 * KEPT) of.splice(0, KEPT);
   }
 
-  /** The time stamp of the first message of an origin after `afterMs` that said this. */
+  /** Timestamp of the origin's first message after `afterMs` with this value. */
   stampOf(origin: string, value: number, afterMs: number): number | undefined {
     const of = this.said.get(origin) ?? [];
     let from = of.length;

@@ -1,36 +1,34 @@
 /**
- * Schedules the evaluation of samples. Silence is evaluated in bulk: a node names the first sample on which it might act, and
- * only that one becomes an event. Something else that changes the node's mind makes it scan afresh.
+ * Schedules sensor samples with lookahead. The protocol scans blocks of future samples for the first one it might act on, and only that one
+ * becomes an event. A change in the protocol's state triggers a rescan.
  */
 
 import type { Measured } from "../faults/measured.ts";
 import type { ProtocolNode, SampleBlock } from "../host.ts";
 import { type Kernel, NO_EVENT } from "../kernel/kernel.ts";
 
-/** Samples scanned at a time: few where a node acts often, many where it is silent. */
+/** Block length bounds: short for nodes that report often, long for quiet ones. */
 const SHORTEST_BLOCK = 4;
 const LONGEST_BLOCK = 1024;
-/** Samples scanned ahead of the present at most; beyond, the scan itself becomes an event. */
+/** Lookahead limit in samples; beyond it, the scan resumes in a later event. */
 const SCAN_AHEAD = 16384;
 
-/** A node with a sensor, or without. */
 export interface Sensing {
   readonly sensor: Measured | undefined;
 }
 
-/** What sampling needs of the nodes. */
 export interface SamplingParts {
   readonly kernel: Kernel;
   readonly nodes: readonly Sensing[];
-  /** What one sample costs at each node, µs: a node acts on a sample that much later. */
+  /** Processing time per sample, µs; delays the node's reaction. */
   sampleUs(node: number): number;
   protocolNode(node: number): ProtocolNode;
   /** The node's local clock at an instant of the run. */
   localClockUs(node: number, atUs: number): number;
   isUp(node: number): boolean;
-  /** Whether every sample is an event from the beginning. */
+  /** Disables lookahead from the start. */
   readonly everySampleIsAnEvent: boolean;
-  /** A followed node's processor starts or stops with a sample. */
+  /** Called when a node without lookahead starts or stops processing a sample. */
   beforeLoadChange(node: number): void;
   afterLoadChange(node: number): void;
 }
@@ -39,15 +37,15 @@ export class Sampling {
   private readonly parts: SamplingParts;
   /** The first sample that is not yet scanned. */
   private readonly cursor: Float64Array;
-  /** One more than the last sample that became an event: events carry ordinals of 32 bits. */
+  /** Ordinal of the last sample event plus one; events carry 32-bit ordinals. */
   private readonly afterTaken: Int32Array;
   private readonly blockLength: Uint16Array;
   private readonly pending: Float64Array;
-  /** Whether a sample is taken and its computation under way. */
+  /** 1 while a sample is being processed. */
   private readonly computing: Uint8Array;
-  /** How often each node went down, modulo 256: a decision counts in the life in which its sample was taken. */
+  /** Power-down count modulo 256; invalidates decisions from before a reboot. */
   private readonly life: Uint8Array;
-  /** Nodes whose every sample is an event. */
+  /** 1 for nodes whose every sample is an event. */
   private readonly followed: Uint8Array;
   private readonly block: { firstOrdinal: number; values: Float64Array; labels: Uint8Array };
   private readonly takenKind: number;
@@ -72,7 +70,7 @@ export class Sampling {
     this.scanKind = parts.kernel.register("scan", (node) => this.scan(node));
   }
 
-  /** The node has booted: it sees the samples from now on. */
+  /** Starts sampling at boot. */
   powerUp(node: number): void {
     const series = this.parts.nodes[node].sensor;
     if (series === undefined) return;
@@ -87,23 +85,22 @@ export class Sampling {
     this.life[node]++;
   }
 
-  /** Scans the samples to come afresh. Those up to the present are decided. */
+  /** Rescans the samples strictly after the current time. */
   rescan(node: number): void {
     this.scanFrom(node, this.parts.kernel.nowUs + 1);
   }
 
-  /** The node judges samples by other rules from the present on, a sample of this instant included. */
+  /** Rescans after a change of the node's rules, including a sample at the current time. */
   changeOfMind(node: number): void {
     this.scanFrom(node, this.parts.kernel.nowUs);
   }
 
-  /** From now on every sample of the node is an event (its battery is near the end, and each load counts). */
+  /** Makes every further sample an event; used when the battery is nearly empty and every load matters. */
   followClosely(node: number): void {
     this.followed[node] = 1;
     if (this.parts.isUp(node)) this.scanFrom(node, this.parts.kernel.nowUs);
   }
 
-  /** Whether {@link followClosely} holds for a node. */
   isFollowed(node: number): boolean {
     return this.followed[node] === 1;
   }
@@ -143,7 +140,7 @@ export class Sampling {
     }
   }
 
-  /** An event at the instant of a sample; at once where the processor lags behind the sensor. */
+  /** Schedules an event at a sample's time, or now if the processor lags behind the sensor. */
   private plan(node: number, ordinal: number, kind: number): void {
     const { kernel, nodes } = this.parts;
     const afterUs = Math.max(0, nodes[node].sensor!.timeUs(ordinal) - kernel.nowUs);

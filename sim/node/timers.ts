@@ -1,4 +1,4 @@
-/** The timers of all nodes: small integers of a node's own choosing, on its local clock. */
+/** Protocol timers of all nodes. A timer has a small integer ID chosen by the node and runs on its local clock. */
 import { type Kernel, NO_EVENT } from "../kernel/kernel.ts";
 import type { Clocks } from "./clocks.ts";
 
@@ -6,19 +6,14 @@ export class Timers {
   private readonly kernel: Kernel;
   private readonly clocks: Clocks;
   private readonly nodes: number;
-  /**
-   * One timer of each node, which is all that most have set at a time: its event, and which timer it is. No room is made
-   * before the first timer is set: many protocols set none.
-   */
+  /** Event and ID of one inline timer per node, since most nodes set one at a time. Allocated on first use: many protocols set none. */
   private events = new Float64Array(0);
   private timers = new Int32Array(0);
-  /** The events of its others. */
+  /** Events of any further timers. */
   private readonly others: (Map<number, number> | undefined)[] = [];
   private readonly kind: number;
 
-  /**
-   * @param fires a timer is due, and no longer set
-   */
+  /** @param onExpire called after the expired timer has been cleared */
   constructor(nodes: number, kernel: Kernel, clocks: Clocks, fires: (node: number, timer: number) => void) {
     this.kernel = kernel;
     this.clocks = clocks;
@@ -30,7 +25,10 @@ export class Timers {
     });
   }
 
-  /** (Re)starts a timer. @param delayUs of the local clock */
+  /**
+   * (Re)starts a timer.
+   * @param delayUs on the local clock
+   */
   set(node: number, timer: number, delayUs: number): void {
     this.cancel(node, timer);
     const afterUs = Math.ceil(delayUs / this.clocks.rate(node));
@@ -56,7 +54,7 @@ export class Timers {
     }
   }
 
-  /** The node is dead. */
+  /** Cancels all timers of a node that goes down. */
   cancelAll(node: number): void {
     if (this.events.length === 0) return;
     this.kernel.cancelIn(this.events, node);
@@ -64,7 +62,6 @@ export class Timers {
     this.others[node] = undefined;
   }
 
-  /** Whether it is the timer of {@link events}. */
   private isFirst(node: number, timer: number): boolean {
     return this.timers[node] === timer && this.events[node] !== NO_EVENT;
   }

@@ -1,4 +1,4 @@
-/** The host of a virtual node: what its protocol may ask, answered by the parts of the world. One small object a node. */
+/** The `Host` API of a simulated node: a small per-node object that delegates to the world's components. */
 import type { LorawanHost, LorawanRadio } from "../base/lorawan-radio.ts";
 import type { EnergyLedger } from "../energy/ledger.ts";
 import type { Address, Fact, PlainData, StreamId, Timing, Work } from "../host.ts";
@@ -16,7 +16,6 @@ import type { Rhythms } from "./rhythms.ts";
 import type { Sampling } from "./sampling.ts";
 import type { Timers } from "./timers.ts";
 
-/** The parts of a world that answer its nodes. */
 export interface HostParts {
   readonly spec: WorldSpec;
   readonly kernel: Kernel;
@@ -35,7 +34,7 @@ export interface HostParts {
   keepAwake(node: number): void;
 }
 
-/** A node that is down may still ask, since what it had begun is told to it, but changes nothing. */
+/** A node that is down may still call its host while pending operations complete, but the calls have no effect. */
 export class VirtualHost implements LorawanHost, Timing {
   private readonly parts: HostParts;
   private readonly node: number;
@@ -161,7 +160,7 @@ export class VirtualHost implements LorawanHost, Timing {
     if (this.isUp) this.parts.sampling.rescan(this.node);
   }
 
-  /** The host itself: one object a node is enough. */
+  /** Implemented by the host itself to save an object per node. */
   get timing(): Timing {
     return this;
   }

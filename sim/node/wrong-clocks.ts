@@ -1,7 +1,4 @@
-/**
- * Clocks that faults put wrong for a time. What a node measures spans by is its oscillator, which may run fast, and which nobody sets; the
- * time of day, which it tells others, jumps.
- */
+/** Clock faults. Durations come from the oscillator, which may drift but is never set; the wall-clock time can jump. */
 import { CurrentFaults, sidesOfStruck } from "../faults/current-faults.ts";
 import { faultsOf, type RunsWrongly, type WorldFault } from "../faults/fault.ts";
 import type { Kernel } from "../kernel/kernel.ts";
@@ -10,18 +7,21 @@ import { Clocks } from "./clocks.ts";
 
 const PER_MILLION = 1e6;
 
-/** @param felt gets the faults that change a time which a node reads */
+/**
+ * Creates the clocks of a world.
+ * @param effectiveFaults collects the faults that altered a time read by a node
+ */
 export function clocksOf(spec: WorldSpec, kernel: Pick<Kernel, "nowUs">, felt: Set<WorldFault>): Clocks {
   const faults = faultsOf(spec.faults, "clock");
   return faults.length === 0 ? new Clocks(spec) : new WrongClocks(spec, faults, kernel, felt);
 }
 
-/** A sample of the recent past has its time by the clock as it is now. */
+/** Clocks with injected faults. Recent past times are converted with the current clock state. */
 class WrongClocks extends Clocks {
   private readonly kernel: Pick<Kernel, "nowUs">;
   private readonly current: CurrentFaults<RunsWrongly>;
   private readonly felt: Set<WorldFault>;
-  /** By how much faults that are over have put each oscillator ahead, µs. */
+  /** Oscillator offset accumulated by ended faults, µs. */
   private readonly gainedUs: Float64Array;
 
   constructor(spec: WorldSpec, faults: readonly RunsWrongly[], kernel: Pick<Kernel, "nowUs">, felt: Set<WorldFault>) {
@@ -54,7 +54,7 @@ class WrongClocks extends Clocks {
     return nowUs + (localUs - this.localUs(node, nowUs)) / this.rate(node);
   }
 
-  /** A clock that was set right is right again, however long it ran fast. */
+  /** Wall-clock time is correct again once a fault ends, whatever drift accumulated. */
   override timeOfDayUs(node: number, localUs: number): number {
     let aheadUs = 0;
     for (const { fault } of this.current.at(node)) {
@@ -65,7 +65,7 @@ class WrongClocks extends Clocks {
   }
 }
 
-/** By how much a fault has put an oscillator ahead up to an instant of the run, µs; not whole. */
+/** Oscillator offset caused by a fault up to `untilUs`, fractional µs. */
 function gainUs({ atUs, driftPpm }: RunsWrongly, untilUs: number): number {
   return (Math.max(0, untilUs - atUs) * driftPpm) / PER_MILLION;
 }

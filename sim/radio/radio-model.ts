@@ -1,4 +1,4 @@
-/** The interface of a radio: all that anybody asks of one. Each has one object of this kind, listed in `catalogue.ts`. */
+/** The interface that every radio in `catalogue.ts` implements. */
 import type { Board } from "../../models/board/board.ts";
 import type { Parameters, Values } from "../base/parameters.ts";
 import type { Protocol } from "../host.ts";
@@ -6,16 +6,16 @@ import type { PhysicalLayer } from "../net/air/physical-layer.ts";
 import type { Medium } from "../net/medium.ts";
 import type { RadioSite } from "./radio-site.ts";
 
-/** Settings as a scenario file has them, with units and without defaults. */
+/** Settings as written in a scenario file: with units, without defaults. */
 export type Written = { readonly [setting: string]: unknown };
 
-/** A network of radios as plain data. */
+/** Serialisable description of a radio network. */
 export interface RadioSpec {
   /** The radio's name in the catalogue. */
   readonly kind: string;
 }
 
-/** A radio. Its settings are described by `parameters`, and reach its methods with defaults and without units. */
+/** A radio technology. `parameters` describes its settings; methods receive them with defaults applied and units converted. */
 export interface RadioModel<
   Settings extends object = object,
   Spec extends RadioSpec = RadioSpec,
@@ -26,102 +26,111 @@ export interface RadioModel<
   /** Standards, data sheets, other simulators. */
   readonly source: string;
   readonly parameters: Described;
-  /** Its physical layer. */
+  /** Builds the physical layer. */
   build(values: Settings): PhysicalLayer;
-  /** What people call it with these settings: "802.15.4", "LoRa LongFast". */
+  /** Display name for these settings: "802.15.4", "LoRa LongFast". */
   nameOf(values: Settings): string;
-  /** Its frequency where no setting `frequency` names one, Hz: the loss over a reference distance follows from it. */
+  /** Default frequency, which determines the path loss at the reference distance. */
   usualHz(written: Written): number;
-  /** The board with this radio added to it; left out: a board lists it, or does not have it. */
+  /** Adds this radio to a board. If omitted, only boards that list the radio have it. */
   fitted?(board: Board, values: Settings): Board;
-  /** The network of such radios at a site. @throws RadioError where the settings do not go together */
+  /**
+   * Builds the network spec for a site.
+   * @throws RadioError for inconsistent settings
+   */
   plan(values: Settings, site: RadioSite): Spec;
-  /** What that network is to the nodes. */
+  /** Creates the medium from the spec. */
   medium(spec: Spec): Medium;
-  /** Whether nodes have room for TCP: where they have not, clients of MQTT are behind the gateways. */
+  /** Whether nodes can run TCP. If not, MQTT clients sit behind the gateways. */
   readonly carriesStreams: boolean;
-  /** Settings on which a close verdict can turn with this radio. */
+  /** Settings that can reverse a close comparison. */
   readonly decisive: readonly DecisiveSetting[];
-  /** How readings come to a gateway; left out: by `routes`. */
+  /** How readings reach a gateway. Default: `routes`. */
   wayToGateway?(values: Settings): WayToGateway;
   /**
-   * The settings where some nodes relay and all others are leaves; left out: as they are written.
-   * @param onBatteries whether some relay on batteries, and not all on the mains
+   * Adjusts the settings for a network of relays and leaves. Default: unchanged.
+   * @param onBatteries whether any relay is battery-powered
    */
   besideLeaves?(written: Written, onBatteries: boolean): Written;
-  /** The settings where a protocol is a mesh that floods, so that all who relay have to listen; left out: as they are written. */
+  /** Adjusts the settings for a flooding mesh, in which all relays must listen. Default: unchanged. */
   besideMeshes?(written: Written): Written;
-  /** What brings nodes back into reach, beside what does with any radio: "take a slower radio.preset". */
+  /** Radio-specific hint for reconnecting unreachable nodes: "take a slower radio.preset". */
   moreReach?(values: Settings): string;
-  /** Whether nodes come out of deep sleep for each sample, where their boards have to boot then; left out: they sleep with memory on. */
+  /** Whether nodes wake from deep sleep, and so may boot, for each sample. Default: they sleep with RAM retained. */
   bootsForSamples?(values: Settings): boolean;
-  /** What protocols may know of it while they are built; left out: nothing. @throws RadioError */
+  /**
+   * Radio properties exposed to protocols at build time.
+   * @throws RadioError
+   */
   toldProtocols?(spec: Spec): ToldProtocols;
   /**
-   * Whether protocols can drive it as its own firmware does. What they send then goes on the air as it is, so that they encrypt it
-   * themselves.
+   * Whether protocols can drive the radio directly, as firmware does. Their frames go on the air unchanged, so they do their own
+   * encryption.
    */
   readonly isDrivable?: true;
-  /** The network as a protocol's firmware sets its radios, where no setting says otherwise; left out: the same. */
+  /** Applies a firmware's radio configuration, except where the scenario overrides it. Default: unchanged. */
   underFirmware?(spec: Spec, firmware: NonNullable<Protocol["firmware"]>): Spec;
-  /** Under which boards run where a protocol has no firmware of its own; left out, and `undefined`: none that was measured. */
+  /** Firmware assumed for protocols that name none. Omitted or `undefined`: none was measured. */
   usualFirmware?(spec: Spec): Protocol["firmware"];
-  /** Left out: what is behind its gateways is the network of everybody. */
+  /** The network server, if any. Default: gateways connect to an ordinary network. */
   readonly server?: NetworkServer<Spec>;
-  /** The price of its messages, listed beside those of other radios; left out: only where a scenario has it. */
+  /** Reference device for comparing message costs across radios. If omitted, the radio is listed only when a scenario uses it. */
   readonly priced?: PricedDevice;
-  /** How readings travel over it from boards that people buy; left out: nobody compares it with other radios. */
+  /** Use cases with off-the-shelf boards. If omitted, the radio is not compared with others. */
   readonly ways?: readonly RadioWay[];
 }
 
-/** A way for readings from a board that people buy. A radio has several where protocols use it in unlike ways. */
+/** One way to send readings from an off-the-shelf board. A radio has several if protocols use it differently. */
 export interface RadioWay {
-  /** As people call it: "ESP-NOW". */
+  /** Common name: "ESP-NOW". */
   readonly name: string;
-  /** By its name in scenarios. */
+  /** Board name as used in scenarios. */
   readonly board: string;
-  /** What has to be there beside the nodes: "a Wi-Fi router"; left out: another such board. */
+  /** Required infrastructure: "a Wi-Fi router". Default: another such board. */
   readonly gateway?: string;
-  /** Whether a protocol's messages go this way. */
+  /** Whether the protocol fits this use case. */
   carries(protocol: Protocol): boolean;
-  /** How devices are set that speak to gateways only; left out: nodes also relay, and can choose how to listen. */
+  /** Setting for devices that talk only to gateways. If omitted, nodes also relay and can choose a MAC mode. */
   readonly devices?: DeviceSetting;
-  /** Defaults that decide much and that many people change; left out: none. */
+  /** Influential defaults that users often change. */
   readonly others?: readonly OtherSetting[];
 }
 
-/** A setting by its path from the scenario's root, with its default and another value. */
+/** A setting (path from the scenario root) with its default and an alternative value. */
 export interface OtherSetting {
   readonly path: string;
   readonly usual: string;
   readonly value: string;
-  /** "with a fixed address". */
+  /** Description: "with a fixed address". */
   readonly words: string;
 }
 
-/** A setting by its path from the scenario's root, and what it tells people to do. */
+/** A setting (path from the scenario root) and the advice it corresponds to. */
 export interface DeviceSetting {
   readonly path: string;
   readonly value: string | boolean;
-  /** "sleep deeply in between". */
+  /** Advice text: "sleep deeply in between". */
   readonly words: string;
 }
 
 /**
- * Over relays that know the way (`routes`), directly to a gateway with a network server behind it (`server`), or from neighbour to
- * neighbour, with few ways that work in both directions (`flood`).
+ * `routes`: routed over relays. `server`: directly to a gateway with a network server. `flood`: flooded hop by hop, with few bidirectional
+ * paths.
  */
 export type WayToGateway = "routes" | "server" | "flood";
 
-/** A network whose devices speak to gateways only, and a server behind these that publishes what they say. */
+/** A star network: devices talk only to gateways, and a server behind them publishes the data. */
 export interface NetworkServer<Spec extends RadioSpec = RadioSpec> {
-  /** Its devices and gateways at the same places; the same medium where it is one of these. @throws RadioError */
+  /**
+   * Converts the spec to devices and gateways at the same positions, unless it already is one.
+   * @throws RadioError
+   */
   mediumOf(spec: Spec): Spec;
-  /** Settings for protocols that all suit such a network: they ask for one, unless the file has made that choice. */
+  /** Selects such a network when all protocols suit it, unless the scenario has chosen otherwise. */
   settingsFor(written: Written): Written;
 }
 
-/** Named as in the context that protocols are built with. */
+/** Field names match the protocol build context. */
 export interface ToldProtocols {
   readonly symbolUs?: number;
   readonly hearsAfterSending?: boolean;
@@ -133,27 +142,27 @@ export interface ToldProtocols {
 
 /** A setting that favours some protocols. */
 export interface DecisiveSetting {
-  /** From the scenario's root, with points. */
+  /** Dotted path from the scenario root. */
   readonly path: string;
-  /** Which way it can be moved, and what that does. */
+  /** How it can be changed, and the effect. */
   readonly change: string;
   readonly favours: string;
-  /** The value, with its source, where a scenario leaves it to the board; `undefined` where it does not apply. */
+  /** The board's default value, with its source; `undefined` if not applicable. */
   boardsValue?(board: Board, radio: Written): string | undefined;
 }
 
-/** What most decisive settings of radios favour. */
+/** The `favours` text of most decisive radio settings. */
 export const FEWER_FRAMES = "protocols that send fewer frames";
 
 /** One device near a gateway. */
 export interface PricedDevice {
   readonly title: string;
   readonly board: string;
-  /** A name for each of the radio's settings, as a file would have them. */
+  /** Named variants of the radio's settings, in scenario-file form. */
   readonly settings: { readonly [name: string]: Written };
 }
 
-/** Fixes a radio's exact type. */
+/** Identity function that infers a radio's exact type. */
 export function defineRadio<const G extends Parameters, Spec extends RadioSpec>(
   radio: RadioModel<Values<G>, Spec, G>,
 ): RadioModel<Values<G>, Spec, G> {

@@ -1,58 +1,57 @@
-/** Where radios stand: what turns a radio's settings into a medium. */
+/** The deployment site: everything besides a radio's settings that is needed to build its medium. */
 import type { Board } from "../../models/board/board.ts";
 import type { LossModel } from "../../models/link/link.ts";
 import type { RadioRows } from "../net/air/radio-rows.ts";
 import type { Reachability } from "../net/reachability.ts";
 
 export interface RadioSite {
-  /** All nodes, gateways among them. */
+  /** All nodes, including gateways. */
   readonly vertices: readonly { readonly name: string; readonly isGateway: boolean }[];
-  /** That of each vertex. */
+  /** Indexed by vertex. */
   readonly boards: readonly Board[];
-  /** How far the nodes' clocks may be off, ppm. */
   readonly clockTolerancePpm: number;
-  /** What takes frames beside noise and interference. */
+  /** Frame loss in addition to noise and interference. */
   readonly loss: LossModel;
-  /** Who hears whom, and how loud. */
+  /** Computes the received power of every link. */
   rowsOf(radios: RadioPowers): RadioRows;
-  /** Warns of nodes that reach no gateway. Throws where most do not, so it is to be asked before roles are given to nodes. */
+  /** Warns about nodes that reach no gateway, and throws if most do not. Call it before assigning roles. */
   checkReach(reachability: Reachability): void;
-  /** What each node is; `undefined` where any may relay, on its battery. */
+  /** Assigns node roles; `undefined` if every node is battery-powered and may relay. */
   rolesIn(reachability: Reachability): SiteRoles | undefined;
 }
 
-/** By vertex 1 for each node of which it is true. */
+/** Role flags (0 or 1), indexed by vertex. */
 export interface SiteRoles {
-  /** It relays for no other. */
+  /** Does not relay. */
   readonly isLeaf: Uint8Array;
-  /** It has no battery, and no reason to sleep. */
+  /** Mains-powered, so it need not sleep. */
   readonly isOnMains: Uint8Array;
 }
 
-/** What received powers depend on beside places. */
+/** Link-budget inputs other than positions. */
 export interface RadioPowers {
   readonly transmitPowerDbm: number;
-  /** The noise that a vertex sees as a receiver, dBm. */
+  /** Noise floor at a receiver. */
   noiseDbm(vertex: number): number;
-  /** Ratio to interference and noise, dB, above which a receiver locks on a frame. */
+  /** SINR above which a receiver locks on to a frame. */
   readonly lockThresholdDb: number;
-  /** What may be left out of a wide field, never a link over which a receiver may lock. */
+  /** Pruning of weak links in large fields. Links that a receiver can lock on to are always kept. */
   readonly faint: {
-    /** Links that lie so far below the receiver's noise, dB. */
+    /** Links this far below the noise floor may be pruned. */
     readonly belowNoiseDb: number;
-    /** The share of time for which nodes are on the air: what is left out counts as noise with this weight. */
+    /** Fraction of time that nodes transmit; pruned links count as noise with this weight. */
     readonly activity: number;
   };
 }
 
-/** The error for a radio's settings that cannot be satisfied. */
+/** Thrown for radio settings that cannot be satisfied. */
 export class RadioError extends Error {
   override readonly name = "RadioError";
-  /** The setting, relative to the radio's own. */
+  /** Path relative to the radio's settings. */
   readonly path: readonly string[];
   readonly found: string;
   readonly expected: string;
-  /** What to do about it. */
+  /** Suggested remedy. */
   readonly hint: string | undefined;
 
   constructor(path: readonly string[], found: string, expected: string, hint?: string) {

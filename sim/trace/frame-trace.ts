@@ -1,9 +1,8 @@
 /**
- * Writes frames into a trace, on their way into the medium and out of it.
- *
- * One transmission serves many receivers, and its end is one event: each reception is therefore due to the transmission and
- * not to that event, and what a receiver does with a frame is due to its own reception. A transmission in turn is due to
- * the handing over of its frame, however long the frame waited behind others and whatever woke the queue.
+ * Records frames in a causal trace as they enter and leave the medium.
+ * A transmission ends in one event for all receivers, so each reception is attributed to the transmission rather than to that event, and a
+ * receiver's actions to its own reception. A transmission is attributed to the queuing of its frame, however long it waited and whatever
+ * woke the queue.
  */
 
 import { stored } from "../base/stored.ts";
@@ -14,7 +13,7 @@ import { NO_ROW, type Trace } from "./trace.ts";
 
 const TO_ALL = -1;
 
-/** Kinds of row about frames; outcomes come under their own names beside these. */
+/** Row kinds for frames; each outcome is a further kind. */
 export const FRAME_KINDS = { queued: "frame queued", onAir: "frame on air", copies: "copies on air" } as const;
 
 export class FrameTrace {
@@ -24,7 +23,7 @@ export class FrameTrace {
   private readonly onAirKind: number;
   private readonly copiesKind: number;
   private readonly outcomeKinds: ReadonlyMap<FrameOutcome, number>;
-  /** For each frame object, the row of its last handing over by each node. */
+  /** Per frame object and node: the row of its latest queuing. */
   private readonly queuedRows = new WeakMap<Uint8Array, Map<number, number>>();
   /** The last transmission of each node, and its last reception. */
   private readonly onAirRows: Int32Array;
@@ -41,12 +40,12 @@ export class FrameTrace {
     this.receivedRows = new Int32Array(nodes).fill(NO_ROW);
   }
 
-  /** The carrier, with what is handed to it written down. */
+  /** Wraps a link layer to record queued frames. */
   carrier(inner: Carrier): Carrier {
     return carrierOver(inner, {
       buffer: (bytes) => {
         const buffer = inner.buffer(bytes);
-        // Whatever lay there has arrived.
+        // The buffer's previous frame is finished.
         this.queuedRows.delete(buffer);
         return buffer;
       },
@@ -59,7 +58,7 @@ export class FrameTrace {
     });
   }
 
-  /** The carrier's listener, with what it is told written down first. */
+  /** Wraps a link-layer listener to record each callback first. */
   listener(inner: CarrierListener): CarrierListener {
     const { trace } = this;
     return {
@@ -102,7 +101,7 @@ export class FrameTrace {
 
   private onAir(node: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void {
     const { trace } = this;
-    // Acknowledgements and polls carry nothing and share one empty frame: they are due to whatever happens now.
+    // ACKs and polls share one empty frame, so they are attributed to the current row.
     const handedOver = frame.length === 0 ? undefined : this.queuedRows.get(frame)?.get(node);
     const row = this.add(node, this.onAirKind, handedOver ?? trace.current, to, bytes, airtimeUs);
     this.onAirRows[node] = row;
@@ -117,8 +116,8 @@ export class FrameTrace {
   }
 
   /**
-   * The transmission that reaches somebody now. Over links several of one node may be under way, each with an arrival that
-   * it caused; a radio has one at a time.
+   * The transmission now arriving. On abstract links a node may have several in flight, each causing its own arrival event; a radio has
+   * only one.
    */
   private transmissionOf(transmitter: number): number {
     const { trace } = this;
@@ -134,7 +133,7 @@ export class FrameTrace {
     return this.trace.add(this.kernel.nowUs, node, kind, cause, about, a, b);
   }
 
-  /** Does something that is due to a row, and restores what was being done. */
+  /** Runs an action with `row` as the current cause. */
   private dueTo(row: number, action: () => void): void {
     const { trace } = this;
     const before = trace.current;

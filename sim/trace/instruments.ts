@@ -1,4 +1,4 @@
-/** Tracing and profiling of a world, chosen once as it is built, so that a run without them pays nothing. */
+/** Selects tracing and profiling once, when a `World` is built, so that plain runs have no overhead. */
 import { keyOf } from "../base/chance.ts";
 import { Kernel } from "../kernel/kernel.ts";
 import { ProfilingKernel } from "../kernel/profiling-kernel.ts";
@@ -7,14 +7,14 @@ import type { WorldSpec } from "../world-spec.ts";
 import { MessageTrace } from "./message-trace.ts";
 import { TracingKernel } from "./tracing-kernel.ts";
 
-/** The kernel of a world: a plain one, unless something is to be seen of it. */
+/** Creates a tracing, profiling or plain kernel. */
 export function kernelOf({ tieShuffle, profileClock, trace }: WorldSpec): Kernel {
   const tieKey = tieShuffle === undefined ? undefined : keyOf(tieShuffle, "ties").k0;
   if (trace !== undefined) return new TracingKernel(trace, profileClock, tieKey);
   return profileClock === undefined ? new Kernel(tieKey) : new ProfilingKernel(profileClock, tieKey);
 }
 
-/** The observers of a world, and before them the trace and what the world itself observes, where there are any. */
+/** All observers in order: the trace, the `World`'s own, then the caller's. */
 export function observersOf(
   { trace, nodes }: WorldSpec,
   observers: readonly Observer[],

@@ -1,12 +1,12 @@
-/** Writes nodes' boots and deaths, messages and noted facts into a trace. */
+/** Records boots, deaths, messages and counter events in a trace. */
 import type { Fact } from "../host.ts";
 import type { Observer } from "../observer.ts";
 import { NOBODY, type Trace } from "./trace.ts";
 
-/** Kinds of row about nodes and messages; facts come under their own names beside these. */
+/** Row kinds for nodes and messages; each counter is a further kind. */
 export const NODE_KINDS = { booted: "booted", died: "died", published: "published", delivered: "delivered" } as const;
 
-/** Rows hold whole numbers: amounts of noted facts are in millionths. */
+/** Rows hold integers, so counter amounts are stored in millionths. */
 export const MILLIONTHS = 1e6;
 
 export class MessageTrace implements Observer {
@@ -17,7 +17,6 @@ export class MessageTrace implements Observer {
   private readonly publishedKind: number;
   private readonly deliveredKind: number;
 
-  /** @param names of the nodes */
   constructor(trace: Trace, names: readonly string[]) {
     this.trace = trace;
     this.names = names;
@@ -35,7 +34,7 @@ export class MessageTrace implements Observer {
     this.trace.add(atUs, node, this.diedKind, this.trace.current, NOBODY, 0, 0);
   }
 
-  /** What the node does from here on in the same event, sending above all, is due to the publication. */
+  /** The rest of this event, in particular sending, is attributed to the publication. */
   published(node: number, ordinal: number, timestampMs: number, _takenAtUs: number, atUs: number): void {
     const { trace } = this;
     const message = trace.message(this.names[node], timestampMs);

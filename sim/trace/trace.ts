@@ -1,47 +1,42 @@
 /**
- * A trace: what happened in a run, row by row in the order in which it happened, each row with the row that caused it.
- *
- * Rows lie in typed columns, 30 bytes each, in chunks that are added as they are needed. At the limit the trace stops; it
- * does not forget its beginning, so that every cause of a row that is kept is kept as well. Counts by kind go on. A trace
- * may begin at an instant: what happened before has no rows, and rows that it caused have no cause.
+ * Causal trace of a run: one row per occurrence, in time order, each pointing to the row that caused it.
+ * Rows take 30 bytes in typed columns, allocated in chunks. At the limit recording stops rather than wrapping, so every recorded row keeps
+ * its cause; counts by kind continue. If recording starts late, rows with earlier causes have none.
  */
 import { stored } from "../base/stored.ts";
 
-/** The cause of what nothing in the trace caused, and the row of what is not kept. */
+/** No cause, or a row that was not recorded. */
 export const NO_ROW = -1;
-/** What a row that refers to nobody refers to. */
+/** The `about` of a row that refers to nothing. */
 export const NOBODY = -1;
 
 /**
- * What a kind of row is, and so what its `about` says: an event of the kernel (nothing), a frame (its addressee or −1 for
- * all; of an outcome its transmitter), a message (its number, see {@link Trace.messages}), or a node's state (nothing).
+ * Category of a row, which determines its `about`. `event`, `node`: nothing. `frame`: the destination (−1 for broadcast) or, for an
+ * outcome, the transmitter. `message`: an index into {@link Trace.messages}.
  */
 export type TraceGroup = "event" | "frame" | "message" | "node";
 
-/** A kind of row. */
 export interface TraceKind {
   readonly name: string;
   readonly group: TraceGroup;
 }
 
-/** A message: who made it, and the time stamp by which it is known, ms since the Unix epoch. */
+/** Identifies a message by origin and timestamp (ms since the Unix epoch). */
 export interface TracedMessage {
   readonly origin: string;
   readonly timestampMs: number;
 }
 
-/** One row. */
 export interface TraceRow {
   readonly timeUs: number;
-  /** Whom it concerns. */
   readonly node: number;
-  /** Position in {@link Trace.kinds}. */
+  /** Index into {@link Trace.kinds}. */
   readonly kind: number;
   /** The row that caused it, always an earlier one, or {@link NO_ROW}. */
   readonly cause: number;
   /** See {@link TraceGroup}. */
   readonly about: number;
-  /** Two integers, whose meaning the kind decides: those of a kernel event, bytes, hops … */
+  /** Two kind-specific integers: event arguments, bytes, hops … */
   readonly a: number;
   readonly b: number;
 }
@@ -54,23 +49,23 @@ const KINDS_MAX = 65535;
 /** Columns of {@link CHUNK_ROWS} rows. */
 class Chunk {
   readonly timesUs = new Float64Array(CHUNK_ROWS);
-  /** Node, cause, about, a and b of each row, side by side. */
+  /** Node, cause, about, a and b of each row, interleaved. */
   readonly words = new Int32Array(CHUNK_ROWS * 5);
   readonly kinds = new Uint16Array(CHUNK_ROWS);
 }
 
 export class Trace {
   readonly kinds: TraceKind[] = [];
-  /** How often each kind happened, rows beyond the limit included. */
+  /** Occurrences per kind, including unrecorded rows. */
   readonly counts: number[] = [];
   readonly messages: TracedMessage[] = [];
-  /** Rows kept. */
+  /** Rows recorded. */
   length = 0;
-  /** When the first row beyond the limit happened, µs; `undefined` while all are kept. */
+  /** Time at which the limit was exceeded, if it was. */
   stoppedUs: number | undefined;
-  /** The row to which whatever happens now is due. */
+  /** The cause of rows added now. */
   current = NO_ROW;
-  /** The event of the kernel that is being handled. */
+  /** Row of the kernel event being handled. */
   currentEvent = NO_ROW;
   private readonly limit: number;
   private readonly fromUs: number;
@@ -79,8 +74,8 @@ export class Trace {
   private readonly messageNumbers = new Map<string, Map<number, number>>();
 
   /**
-   * @param fromUs µs of the run, before which nothing is kept
-   * @throws RangeError where the limit is no whole number of rows from 1 to 2^31 − 1
+   * @param fromUs simulation time at which recording starts
+   * @throws RangeError unless the limit is an integer from 1 to 2^31 − 1
    */
   constructor(limit: number, fromUs = 0) {
     if (!(limit >= 1 && limit <= ROWS_MAX && Math.floor(limit) === limit)) {
@@ -90,7 +85,10 @@ export class Trace {
     this.fromUs = fromUs;
   }
 
-  /** The number of a kind, which is new or known. @throws RangeError beyond 65,535 kinds */
+  /**
+   * The index of a kind, registered if new.
+   * @throws RangeError beyond 65,535 kinds
+   */
   kind(name: string, group: TraceGroup): number {
     const key = `${group} ${name}`;
     const known = this.kindByName.get(key);
@@ -98,13 +96,13 @@ export class Trace {
     return this.addKind(key, name, group);
   }
 
-  /** The number of a message, by who made it and its time stamp. */
+  /** The index of a message, registered if new. */
   message(origin: string, timestampMs: number): number {
     const numbers = this.messageNumbers.get(origin) ?? stored(this.messageNumbers, origin, new Map());
     return numbers.get(timestampMs) ?? stored(numbers, timestampMs, this.messages.push({ origin, timestampMs }) - 1);
   }
 
-  /** Adds a row and returns its number; {@link NO_ROW} where it is not kept. Times do not decrease. */
+  /** Appends a row and returns its index, or {@link NO_ROW} if it is not recorded. Times must not decrease. */
   add(timeUs: number, node: number, kind: number, cause: number, about: number, a: number, b: number): number {
     this.counts[kind]++;
     if (timeUs < this.fromUs) return NO_ROW;
@@ -127,7 +125,7 @@ export class Trace {
     return row;
   }
 
-  /** A row that is kept. @throws RangeError where there is none of this number */
+  /** @throws RangeError if there is no such row */
   row(row: number): TraceRow {
     if (!(row >= 0 && row < this.length)) throw new RangeError(`row ${row} of a trace of ${this.length}`);
     const at = row & (CHUNK_ROWS - 1);
@@ -144,17 +142,16 @@ export class Trace {
     };
   }
 
-  /** The kind of a row that is kept: cheaper than all of it. */
+  /** Cheaper than reading the whole row. */
   kindOf(row: number): number {
     return this.chunks[row >> CHUNK_BITS].kinds[row & (CHUNK_ROWS - 1)];
   }
 
-  /** The cause of a row that is kept. */
   causeOf(row: number): number {
     return this.chunks[row >> CHUNK_BITS].words[(row & (CHUNK_ROWS - 1)) * 5 + 1];
   }
 
-  /** The first row that is kept of an instant or later; {@link length} where there is none. */
+  /** The first row at or after a time; {@link length} if there is none. */
   firstFrom(timeUs: number): number {
     let low = 0;
     let high = this.length;

@@ -1,6 +1,6 @@
 /**
- * A kernel that writes each event into a trace, with the row during whose handling it was scheduled as its cause. A class of
- * its own, so that a run without a trace pays nothing; it can also be asked where real time went.
+ * A kernel that records each event in a trace, caused by the row that was current when it was scheduled. A separate class, so that untraced
+ * runs have no overhead. It also profiles.
  */
 import type { EventHandle, EventHandler } from "../kernel/event-records.ts";
 import { ProfilingKernel } from "../kernel/profiling-kernel.ts";
@@ -8,19 +8,19 @@ import { NO_ROW, NOBODY, type Trace } from "./trace.ts";
 
 const STOPPED_CLOCK = (): number => 0;
 const FIRST_CAPACITY = 1024;
-/** Events that come by the sensor's rhythm, whoever scheduled them: nothing in the network causes a sample. */
+/** Sensor-driven events, which have no cause in the network. */
 const OF_THEMSELVES: ReadonlySet<string> = new Set(["sample", "scan"]);
 
 export class TracingKernel extends ProfilingKernel {
   private readonly trace: Trace;
-  /** The kind of row of each kind of event: kinds of one name share it. */
+  /** Row kind per event kind; kinds with the same name share one. */
   private readonly rowKinds: number[] = [];
   private readonly areOfThemselves: boolean[] = [];
-  /** What caused the pending event in each slot. */
+  /** Cause of the pending event in each slot. */
   private causes = new Int32Array(FIRST_CAPACITY).fill(NO_ROW);
 
   /**
-   * @param clockNs as in {@link ProfilingKernel}; left out: real time is not measured
+   * @param clockNs as in {@link ProfilingKernel}; if omitted, wall time is not measured
    * @param tieKey as in {@link ProfilingKernel}
    */
   constructor(trace: Trace, clockNs: () => number = STOPPED_CLOCK, tieKey?: number) {

@@ -1,22 +1,22 @@
-/** Bundles modules and their libraries into few files, which load and run faster. */
+/** Bundles modules and their dependencies into a few files that load faster. */
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { OutputChunk } from "rolldown";
 
-/** Imported where installed: native code, and the bundler, which runs only in a clone. */
+/** Left external: native code, and the bundler, which runs only in a clone. */
 const NOT_BUNDLED = [/^@resvg\//, /^rolldown$/];
 const LEGAL = /^(licen[cs]e|copying|notice)(\.md|\.txt)?$/i;
 const ABOUT = /^readme(\.md|\.txt)?$/i;
 const LAST_SECTION = /^[# ]*licen[cs]e\b(?![\s\S]*^[# ]*licen[cs]e\b)[\s\S]*/im;
 
 /**
- * Bundles programs for Node into a folder, a file of its own name for each and what they share beside it.
- * @param programs paths of sources
- * @param constants texts that take the place of global names
- * @param evaluated paths of sources that are run now: the bundle holds the values that they export, which must be plain data
- * @returns folders of the packages that went in
- * @throws Error where the bundler is not installed, or a module cannot be found
+ * Bundles programs for Node into a folder: one file each, plus shared chunks.
+ * @param programs source paths
+ * @param constants strings substituted for global names
+ * @param evaluated sources that are run now and replaced by their exports, which must be plain data
+ * @returns folders of the bundled packages
+ * @throws Error if the bundler or a module is missing
  */
 export async function bundle(
   programs: readonly string[],
@@ -40,7 +40,7 @@ export async function bundle(
   return packagesOf(output.filter((file) => file.type === "chunk"));
 }
 
-/** A module that exports the values of another. */
+/** Source that exports a module's values as constants. */
 async function valuesOf(path: string): Promise<string> {
   const values = Object.entries(await import(pathToFileURL(path).href));
   return values.map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`).join("");
@@ -52,7 +52,7 @@ export function packagesOf(chunks: readonly Pick<OutputChunk, "moduleIds">[]): r
   const folders = new Set<string>();
   for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) {
     const begin = id.lastIndexOf(inside);
-    if (begin < 0 || id.startsWith("\0")) continue; // the latter is the bundler's own
+    if (begin < 0 || id.startsWith("\0")) continue; // "\0" marks the bundler's virtual modules
     const end = begin + inside.length;
     const [scope, name] = id.slice(end).split(sep);
     folders.add(id.slice(0, end) + (scope!.startsWith("@") ? join(scope!, name!) : scope!));
@@ -60,7 +60,7 @@ export function packagesOf(chunks: readonly Pick<OutputChunk, "moduleIds">[]): r
   return [...folders].sort();
 }
 
-/** The licences of packages, as they ask for where their code is passed on, and their notices: each text once. */
+/** Licences and notices of the packages, as required for redistribution, without duplicates. */
 export function notices(packages: readonly string[]): string {
   const namesOf = new Map<string, string[]>();
   for (const folder of packages) {
@@ -71,7 +71,7 @@ export function notices(packages: readonly string[]): string {
   return [...namesOf].map(([text, names]) => `${names.join(", ")}\n\n${text}\n`).join(`\n${"-".repeat(72)}\n\n`);
 }
 
-/** What a package says in files of their own, else in the last section of what it says of itself. */
+/** A package's licence files, or else the licence section of its README. */
 function legalTextsOf(folder: string): readonly string[] {
   const read = (file: string) => readFileSync(join(folder, file), "utf8").trim();
   const files = readdirSync(folder).sort();

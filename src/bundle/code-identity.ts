@@ -1,33 +1,31 @@
 /**
- * Which simulation code is running. Stored results are keyed by it: after a correction they are computed again, after a change of
- * comments, formatting, types or documentation they are not.
+ * Hash of the simulation code, which keys stored results. A behaviour change invalidates them; changes to comments, formatting, types or
+ * documentation do not.
  */
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { digestOfSources } from "./bundled.mjs";
 import { cached, keep } from "./cache.ts";
 
-/** In a bundle, the identity of the code in it; the bundler puts it there. */
+/** Substituted by the bundler. */
 declare const BUNDLED_CODE_IDENTITY: string;
 
-/** All code that decides a result is what this file reaches. */
+/** Everything that affects results is reachable from this file. */
 const SIMULATION = resolve(import.meta.dirname, "../experiment/run.ts");
-/** The last identity computed, and the sources it belongs to. */
+/** Caches the last identity with the digest of its sources. */
 const CACHE = "code-identity.json";
-/** A release alone changes no result. */
+/** A version bump alone changes no result. */
 const VERSION = /[\\/]src[\\/]experiment[\\/]version\.ts$/;
-/** Help texts of settings, as a minifier writes them. The simulation does not read them. */
+/** Minified help texts of settings, which the simulation does not read. */
 const HELP = /\b(doc|summary):(["'`])(?:\\.|(?!\2)[^\\])*\2/gs;
 /** 128 bits. */
 const HEX_DIGITS = 32;
 
 /**
- * The identity of the simulation code: 32 hexadecimal digits, the same for a bundle and its sources, in any folder.
- *
- * A bundle knows it. For sources it is computed when they have changed, which takes about a second. That needs the bundler, a
- * development dependency; without it every byte of the sources counts, comments too, so that results are computed again
- * too often but never wrongly kept.
- * @throws Error where the sources do not compile
+ * The identity of the simulation code: 32 hex digits, equal for a bundle and its sources in any folder.
+ * A bundle has it built in. For changed sources it takes about a second and needs the bundler, a development dependency. Without the
+ * bundler every source byte counts, so results are recomputed too often but never wrongly reused.
+ * @throws Error if the sources do not compile
  */
 export async function codeIdentity(): Promise<string> {
   if (typeof BUNDLED_CODE_IDENTITY === "string") return BUNDLED_CODE_IDENTITY;
@@ -37,13 +35,13 @@ export async function codeIdentity(): Promise<string> {
   const bundler = await import("rolldown").catch(() => undefined);
   if (bundler === undefined) return sources.slice(0, HEX_DIGITS);
   const computed = await identityBy(bundler);
-  if (digestOfSources() === sources) keep(CACHE, sources, computed); // else somebody is editing
+  if (digestOfSources() === sources) keep(CACHE, sources, computed); // else the sources changed meanwhile
   return computed;
 }
 
 /**
- * Hashes the simulation as minified: without comments, types, names of variables and code that nothing uses. The order of imports
- * counts, since modules are run in it.
+ * Hashes the minified simulation, without comments, types, variable names or dead code. Import order counts, as it determines execution
+ * order.
  */
 async function identityBy({ rolldown }: typeof import("rolldown")): Promise<string> {
   const withoutVersion = {

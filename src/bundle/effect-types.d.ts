@@ -1,4 +1,4 @@
-/** What the library's declarations name of `effect`: schemas, of which only the type of fitting values matters there. */
+/** Stand-ins for the `effect` types in the library's declarations, which need only a schema's value type. */
 
 interface Schema<Type> {
   readonly Type: Type;

@@ -1,11 +1,14 @@
-/** Folders that are made, and replaced, while others do so too. */
+/** Temporary folders and folder replacement, safe against concurrent builds. */
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** How often somebody else may come between. Own choice. */
+/** Attempts when other processes interfere. Our choice. */
 const MOST_TRIES = 10;
 
-/** Makes a new folder, which is gone when the process is. @param prefix its path, which letters by chance follow */
+/**
+ * Creates a folder that is removed at exit.
+ * @param prefix its path, to which random letters are appended
+ */
 export function passingFolder(prefix: string): string {
   mkdirSync(dirname(prefix), { recursive: true });
   const folder = mkdtempSync(prefix);
@@ -13,9 +16,9 @@ export function passingFolder(prefix: string): string {
   return folder;
 }
 
-/** Puts a folder where there may be one, which goes aside, as do those that others put there meanwhile. */
+/** Moves `made` to `path`, displacing any folder there, even one created concurrently. */
 export function replaceFolder(path: string, made: string): void {
-  chmodSync(made, 0o755); // made for its owner alone
+  chmodSync(made, 0o755); // mkdtemp makes it owner-only
   const aside = passingFolder(`${path}-`);
   for (let left = MOST_TRIES; ; left--) {
     try {

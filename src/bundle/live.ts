@@ -1,11 +1,11 @@
-/** Bundles the engine for the workers of pages: one classic script that runs under a strict policy. */
+/** Bundles the engine for web workers: one classic script that runs under a strict content security policy. */
 import { resolve } from "node:path";
 import type { InputOptions, OutputChunk, Plugin } from "rolldown";
 
 const here = (path: string) => resolve(import.meta.dirname, path);
 const WORKER = here("../live/engine/worker.ts");
 
-/** What takes the place of modules that browsers do not have. */
+/** Browser replacements for Node modules. */
 const MODULES: { readonly [module: string]: string } = {
   "node:buffer": here("../live/engine/node/buffer.ts"),
   "node:crypto": here("../live/engine/node/crypto.ts"),
@@ -13,7 +13,7 @@ const MODULES: { readonly [module: string]: string } = {
   "node:path": here("../live/engine/node/path.ts"),
   "node:zlib": here("../live/engine/node/zlib.ts"),
 };
-/** And of own modules that run neural networks or WebAssembly, read files piece by piece, wait for threads, or are never asked for. */
+/** Replacements for our modules that run neural networks or WebAssembly, stream files, wait for threads, or are unused in pages. */
 const SOURCES: { readonly [source: string]: string } = {
   [here("../library/encoder/encoded-texts.ts")]: here("../live/engine/instead/encoded-texts.ts"),
   [here("../library/encoder/model-files.ts")]: here("../live/engine/instead/model-files.ts"),
@@ -27,16 +27,16 @@ const SOURCES: { readonly [source: string]: string } = {
   [here("../../sim/base/hashes.ts")]: here("../live/engine/instead/hashes.ts"),
 };
 
-/** And, in pages of results, of what answers questions about logs: these are about their own scenario. */
+/** Result pages cover only their own scenario, so they omit the log adviser. */
 const OF_RESULTS: typeof SOURCES = {
   [here("../live/engine/advise.ts")]: here("../live/engine/instead/advise.ts"),
 };
 
-/** The pages that simulate: those of results, and the simulator's own, which also takes logs, meshes and scenarios. */
+/** Pages that simulate: result pages, and the standalone page, which also accepts logs, meshes and scenarios. */
 export type PageKind = "results" | "own";
 
 const PACKAGES: { readonly [name: string]: string } = {
-  /** The parser of MQTT packets takes the whole of it, with Node's streams, and uses this. */
+  /** The MQTT parser imports all of `bl`, with Node's streams, but uses only this. */
   bl: "bl/BufferList.js",
   hysnappy: here("../live/engine/instead/hysnappy.ts"),
 };
@@ -60,19 +60,19 @@ function missing(id: string, importer: string): never {
 }
 
 /**
- * The engine's script, and what it is made of.
- * @throws Error where the bundler is not installed, or the engine needs what pages do not have
+ * Bundles the engine.
+ * @throws Error if the bundler is missing or the engine needs a module that browsers lack
  */
 export function engineChunk(page: PageKind): Promise<OutputChunk> {
   return classicScript({
     input: WORKER,
     plugins: [instead(page)],
-    // Else modules of which nothing is used stay in, since they read properties as they load.
+    // Otherwise unused modules are kept because they read properties on load.
     treeshake: { propertyReadSideEffects: false },
   });
 }
 
-/** A source with all that it imports, as one classic script for browsers. */
+/** Bundles a source and its imports into one classic browser script. */
 export async function classicScript(options: InputOptions): Promise<OutputChunk> {
   const { rolldown } = await import("rolldown");
   const made = await rolldown({ ...options, platform: "browser" });

@@ -1,25 +1,24 @@
-/** Makes the scripts of pages that simulate. */
+/** Builds the scripts of pages that simulate. */
 import { resolve } from "node:path";
 import { packed } from "../../reports/page/packed.ts";
 import { embeddable, hashOf } from "../../reports/page/policy.ts";
 import { notices, packagesOf } from "./bundle.ts";
 import { classicScript, engineChunk, type PageKind } from "./live.ts";
 
-/** The scripts of a page that simulates, as plain data. */
 export interface PageParts {
-  /** Starts with each page. */
+  /** The bootstrap script of every page. */
   readonly starter: string;
-  /** Of pages of results. */
+  /** For result pages. */
   readonly results: Unpacked;
-  /** Of the simulator's own page, which also takes logs, meshes and scenarios. */
+  /** For the standalone page, which also accepts logs, meshes and scenarios. */
   readonly own: Unpacked;
 }
 
-/** What the starter unpacks. */
+/** The payload that the starter unpacks. */
 export interface Unpacked {
-  /** Of the page's script, as its policy names it. */
+  /** Hash of the page script, for the content security policy. */
   readonly hash: string;
-  /** That script and the engine for its workers, each as `packed` makes it. */
+  /** The page script and the worker engine, encoded by `packed`. */
   readonly packed: { readonly live: string; readonly engine: string };
 }
 
@@ -31,7 +30,10 @@ const LIVE: { readonly [page in PageKind]: string } = {
 
 const chunkOf = (source: string) => classicScript({ input: resolve(import.meta.dirname, source) });
 
-/** @throws Error where they cannot be bundled */
+/**
+ * Bundles and packs all page scripts.
+ * @throws Error if bundling fails
+ */
 export async function makePageParts(): Promise<PageParts> {
   const [starter, results, own] = await Promise.all([chunkOf(STARTER), unpackedOf("results"), unpackedOf("own")]);
   return { starter: embeddable(starter.code), results, own };

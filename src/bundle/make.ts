@@ -1,8 +1,8 @@
 /**
- * Makes what the package holds besides its launchers: the bundle that they run, and the types of the library.
+ * Builds the package: the bundle that the launchers run, and the library's type declarations.
  * Usage: node src/bundle/make.ts [--if-possible]
- * With `--if-possible`, as npm calls it to prepare a clone, a machine for which there is no bundler or no compiler is no error:
- * a clone also runs from its sources.
+ * With `--if-possible`, which npm uses to prepare a clone, an unsupported bundler or compiler is not an error: a clone also runs from
+ * source.
  */
 import { existsSync } from "node:fs";
 import { BUNDLE, isToRun } from "./bundled.mjs";
@@ -14,7 +14,7 @@ const firstLineOf = (error: Error) => error.message.split("\n")[0];
 
 exitOnSignals();
 const isOptional = process.argv.includes("--if-possible");
-/** npm prepares twice what it packs or installs from a git URL. `npm ci` mends a clone: there nothing is taken as it is. */
+/** npm prepares twice when packing or installing from a git URL. `npm ci` always rebuilds, to repair a clone. */
 const isMade = isOptional && process.env.npm_command !== "ci" && [BUNDLE, TYPES].every(existsSync) && isToRun(BUNDLE);
 if (!isMade) await make();
 

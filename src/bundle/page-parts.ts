@@ -1,19 +1,18 @@
-/** What pages hold of the simulator: its scripts for browsers, packed. */
+/** Loads the packed browser scripts that pages embed. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUNDLE, digestOfSources, isToRun } from "./bundled.mjs";
 import { cached, keep } from "./cache.ts";
 import type { PageParts } from "./make-page-parts.ts";
 
-/** In a bundle, beside its programs. */
+/** Stored next to the programs of a bundle. */
 export const PARTS_FILE = "page-parts.json";
 
 let known: Promise<PageParts | string> | undefined;
 
 /**
- * The parts: a bundle has them, for the sources that it was made of as well. They are made when these have changed, which takes some
- * seconds.
- * @returns why there are none, in a sentence, such as where the bundler is not installed
+ * The page scripts: from the bundle if it is current, else rebuilt, which takes a few seconds.
+ * @returns an explanation instead if they cannot be built, e.g. without the bundler
  */
 export function pageParts(): Promise<PageParts | string> {
   known ??= found();
@@ -33,7 +32,7 @@ async function found(): Promise<PageParts | string> {
     keep(PARTS_FILE, sources, parts);
     return parts;
   } catch (error) {
-    // A page without it is better than none.
+    // A page without the simulator is better than none.
     const { code, message } = error as NodeJS.ErrnoException;
     const why = code === "ERR_MODULE_NOT_FOUND" ? "npm ci installs what packs it" : message.split("\n")[0]!;
     return `This page was written without the simulator: ${why}.`;

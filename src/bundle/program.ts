@@ -1,4 +1,4 @@
-/** The bundle of the program and the library. */
+/** Builds the bundle of the CLI and the library. */
 import { copyFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { bundle, notices } from "./bundle.ts";
@@ -22,22 +22,22 @@ const PROGRAMS = [
   "../models.ts",
   "../protocol.ts",
 ];
-/** Reads the scripts of pages from packages that are not installed with the bundle. */
+/** Reads page scripts from packages that are not installed with the bundle. */
 const PAGE_SCRIPTS = "../../reports/page/scripts.ts";
 
 const here = (path: string) => resolve(import.meta.dirname, path);
 
 /**
- * Makes it in a folder beside the one wanted, which it then replaces: there is never half of one.
+ * Builds the bundle in a temporary folder and then swaps it in, so it is never incomplete.
  * @throws Error as `bundle` does
  */
 export async function makeProgram(folder: string): Promise<void> {
-  // Taken before: what is changed meanwhile makes the bundle one of other sources.
+  // Captured first, so that edits during the build mark the bundle as stale.
   const state = stateOfSources();
   const made = passingFolder(`${folder}-`);
   const constants = { BUNDLED_CODE_IDENTITY: await codeIdentity() };
   const packages = await bundle(PROGRAMS.map(here), made, constants, [here(PAGE_SCRIPTS)]);
-  // The PDF library's text layout reads this table from beside its code.
+  // The PDF library's text layout reads this table from next to its code.
   const unicode = packages.find((folder) => basename(folder) === "unicode-properties");
   if (unicode !== undefined) copyFileSync(join(unicode, "data.trie"), join(made, "data.trie"));
   writeFileSync(join(made, PARTS_FILE), JSON.stringify(await makePageParts()));

@@ -1,13 +1,13 @@
-/** Ends a process properly on a signal. */
+/** Clean process exit on signals. */
 import { constants } from "node:os";
 
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
-/** What shells add to a signal's number, for the exit code of who ended by it. */
+/** Shells report death by a signal as its number plus this. */
 const BY_SIGNAL = 128;
 
 /**
- * Lets signals end the process by an exit, so that it can still clear up.
- * @param passOn tells somebody else who is to end first, and whether there is somebody
+ * Turns signals into a normal exit, so that clean-up handlers run.
+ * @param passOn forwards the signal to a process that must end first; returns whether there is one
  */
 export function exitOnSignals(passOn: (signal: NodeJS.Signals) => boolean = () => false): void {
   for (const signal of SIGNALS) {
@@ -17,7 +17,7 @@ export function exitOnSignals(passOn: (signal: NodeJS.Signals) => boolean = () =
   }
 }
 
-/** The exit code of a process, also of one that a signal ended. */
+/** The exit code of a process, including one killed by a signal. */
 export function exitCodeOf(code: number | null, signal: NodeJS.Signals | null): number {
   return code ?? BY_SIGNAL + constants.signals[signal!];
 }

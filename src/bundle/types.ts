@@ -1,4 +1,4 @@
-/** The library's declarations: those that its public types need, without any package's. */
+/** Builds the library's type declarations: only those that public types need, with no package dependencies. */
 import { execFile } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
@@ -7,26 +7,26 @@ import { promisify } from "node:util";
 import { passingFolder, replaceFolder } from "./folders.ts";
 
 const ROOT = resolve(import.meta.dirname, "../..");
-/** Where `package.json` says that they are. */
+/** Must match `package.json`. */
 export const TYPES = join(ROOT, "dist/types");
 const ENTRIES = ["src/index.d.ts", "src/formats.d.ts", "src/models.d.ts", "src/protocol.d.ts"];
-/** Takes the place of `effect`, which is not installed with the package. */
+/** Replaces `effect`, which is not installed with the package. */
 const EFFECT = join(import.meta.dirname, "effect-types.d.ts");
-/** Projects may do without the types of Node, whose buffers are arrays of bytes. */
+/** Users may lack Node's types, so `Buffer` becomes `Uint8Array`. */
 const BUFFER = /\bBuffer\b/g;
-/** Types of Node and of charts stand in files beside public types, and are no part of these. */
+/** Node and chart types share files with public types but are not part of them. */
 const FOREIGN = /^import type \{ (\w+) \} from "(?:node:\w+|vega-lite)";$/gm;
 const IMPORTED = /(?<=\bfrom |\bimport\(|\bimport )"([^"]+)"/g;
 
 /**
- * Makes them in a folder beside the one wanted, which it then replaces.
- * @throws Error where the compiler cannot make them
+ * Builds the declarations in a temporary folder and then swaps it in.
+ * @throws Error if the compiler fails
  */
 export async function makeTypes(folder: string): Promise<void> {
   const all = passingFolder(`${folder}-`);
   const made = passingFolder(`${folder}-`);
   const compiler = fileURLToPath(new URL("bin/tsc", import.meta.resolve("typescript/package.json")));
-  // `npm run check` is what checks: here that would only take time.
+  // Type checking is left to `npm run check`.
   const options = ["-p", join(ROOT, "tsconfig.build.json"), "--noCheck", "--outDir", all];
   await promisify(execFile)(process.execPath, [compiler, ...options]);
   for (const entry of ENTRIES) copyWithImports(entry, all, made);

@@ -1,4 +1,4 @@
-/** `resonance advise`: from a log to a recommendation, and from a mesh to what its owner asks. */
+/** `resonance advise`: recommends a protocol and settings for a log of readings, or answers questions about a mesh. */
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";

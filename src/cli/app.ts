@@ -1,4 +1,4 @@
-/** All commands. */
+/** The root command with all subcommands. */
 import * as Command from "effect/cli/Command";
 import { advise } from "./advise.ts";
 import { breakEven } from "./break-even.ts";

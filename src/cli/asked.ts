@@ -1,10 +1,10 @@
-/** What a word asks `resonance list` for. Catalogues are loaded only when asked for. */
+/** Resolves the argument of `resonance list` to catalogues, kinds or settings. Catalogues load lazily. */
 import type { Parameters } from "../../sim/base/parameters.ts";
 import { didYouMean } from "../scenario/fault.ts";
 import { type Catalogue, type CatalogueName, catalogueNames, fullPathOf, SINGULARS } from "./catalogue.ts";
 import { isNamedBy, type SettingRow, searchableRows, settingRows } from "./settings.ts";
 
-/** What a catalogue holds. */
+/** Loads a catalogue by name. */
 export async function loadCatalogue(name: CatalogueName): Promise<Catalogue> {
   const { sections } = await import("./sections.ts");
   return sections[name];
@@ -12,14 +12,14 @@ export async function loadCatalogue(name: CatalogueName): Promise<Catalogue> {
 
 /** Selects kinds and settings. */
 export interface Query {
-  /** The rows of a kind that are looked at. */
+  /** The settings of a kind that are searched. */
   rowsOf(parameters: Parameters): readonly SettingRow[];
   isAsked(name: CatalogueName, kind: string, row: SettingRow): boolean;
   /** Whether the name or description of a kind or a choice matches. */
   isIn(...texts: readonly string[]): boolean;
 }
 
-/** What a word asks for: catalogues, single kinds of them, or these kinds' settings; or what might have been meant. */
+/** The matching catalogues, kinds or settings; or a spelling hint. */
 export type Asked =
   | {
       readonly ok: true;
@@ -29,7 +29,7 @@ export type Asked =
     }
   | { readonly ok: false; readonly hint: string | undefined };
 
-/** What a word stands for: a catalogue in plural or singular, else kinds or settings of that name, else a search. */
+/** Tries the word as a catalogue (plural or singular), then as a kind or setting, then as a search term. */
 export async function askedFor(word: string): Promise<Asked> {
   const name = catalogueNames.find((one) => one === word || SINGULARS[one] === word);
   if (name !== undefined) return { ok: true, catalogues: { [name]: await loadCatalogue(name) } };
@@ -74,13 +74,13 @@ function searchFor(word: string): Query {
   };
 }
 
-/** A kind, with the settings that all kinds of its catalogue have, where these stand by themselves. */
+/** A kind together with its catalogue's shared settings, if listed separately. */
 function kindIn(name: CatalogueName, all: Catalogue, kind: string): Catalogue {
   const every = `every ${SINGULARS[name]}`;
   return { [kind]: all[kind]!, ...(Object.hasOwn(all, every) && { [every]: all[every]! }) };
 }
 
-/** What may stand in front of a setting's path in a scenario: its section, in singular or plural, and its protocol. */
+/** Possible prefixes of a setting's path: its section, singular or plural, and its protocol. */
 function ownersOf(catalogue: string, kind: string): readonly string[] {
   return [SINGULARS[catalogue as CatalogueName], catalogue, `${catalogue}.${kind}`];
 }

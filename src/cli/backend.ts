@@ -13,7 +13,7 @@ import { withoutNeuralEncoder } from "./failure.ts";
 
 type Source = Pick<Request, "file" | "set">;
 
-/** How commands find their scenarios. None where the input is invalid: the command itself reports that. */
+/** Scenario loaders by command. They return nothing for invalid input, which the command itself reports. */
 const SCENARIOS_OF = {
   file: ({ file, set }: Source): readonly Scenario[] => {
     const read = readScenario(file);
@@ -38,8 +38,8 @@ export type SourceKind = keyof typeof SCENARIOS_OF;
 const valid = (loaded: LoadResult): readonly Scenario[] => (loaded.ok ? [loaded.scenario] : []);
 
 /**
- * The `--set` texts that select a back end.
- * @throws Failure where no encoder is neural
+ * The `--set` arguments that select a back end.
+ * @throws Failure if no encoder is neural
  */
 export function backendChanges(backend: Backend, source: Source, kind: SourceKind): readonly string[] {
   const scenarios = SCENARIOS_OF[kind](source);
@@ -50,7 +50,7 @@ export function backendChanges(backend: Backend, source: Source, kind: SourceKin
 
 /**
  * Loads the native back end if a sweep selects it, so that the sweep stops with one error instead of failing in every run.
- * @throws EncoderError where it cannot be loaded
+ * @throws EncoderError if it cannot be loaded
  */
 export async function checkSweepBackend(source: Source): Promise<void> {
   const read = readScenario(source.file);

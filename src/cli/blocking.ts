@@ -1,14 +1,13 @@
-/** What Ctrl-C does during work: it ends the process at once, or it ends the work with what it has. */
+/** Ctrl-C handling during work: either kill the process at once, or stop the work with partial results. */
 import * as Effect from "effect/Effect";
 
 const SIGNALS = ["SIGINT", "SIGTERM"] as const;
 
 /**
- * Does work that writes nothing. Meanwhile signals end the process as the system would: listeners, which need the busy
- * thread, would be called too late.
+ * Runs synchronous work that writes nothing. Signal listeners, which could not run meanwhile, are removed so that Ctrl-C kills the process.
  */
 export function blocking<A>(act: () => A): A {
-  // A raw listener of `once` takes itself away when called, also where it is added by `on`.
+  // Raw `once` listeners still remove themselves after being re-added with `on`.
   const kept = SIGNALS.map((signal) => ({
     signal,
     listeners: process.rawListeners(signal) as NodeJS.SignalsListener[],
@@ -21,7 +20,7 @@ export function blocking<A>(act: () => A): A {
   }
 }
 
-/** Does work that is told to end when the time is over, or with Ctrl-C. */
+/** Runs work with a signal that aborts on timeout or Ctrl-C. */
 export function endedBy<A, E>(
   timeS: number | undefined,
   work: (signal: AbortSignal) => Effect.Effect<A, E>,

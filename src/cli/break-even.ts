@@ -1,4 +1,4 @@
-/** `resonance break-even`: from which price of a message on does it pay to think before speaking? */
+/** `resonance break-even`: the message cost above which encoding and comparing each sample saves energy. */
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
@@ -25,7 +25,7 @@ export const breakEven = Command.make(
   Effect.fnUntraced(function* (options) {
     if (options.batch < 1) return yield* wrongInput("--batch has to be 1 or more.");
     const { file, seed, out: path } = options;
-    // Else a slip of the pen would put the page in the place of a scenario.
+    // Otherwise a typo could overwrite a scenario.
     if (path !== undefined && !/\.html?$/i.test(path))
       return yield* wrongInput(
         `--out ${path} is not an HTML file.`,
@@ -52,12 +52,12 @@ export const breakEven = Command.make(
   Command.withDescription("Find the energy per message above which encoding and comparing each sample saves energy"),
 );
 
-/** Outlives every scenario: who is dead sends nothing, and would make messages look cheap. */
+/** Outlasts any scenario: dead nodes send nothing and would make messages look cheap. */
 const BATTERY = "battery={ kind: linear, capacity: 1000000 Ah }";
-/** Messages that a price rests on at least. Own choice. */
+/** Minimum messages for a cost estimate. Our choice. */
 const LEAST_MESSAGES = 20;
 
-/** Simulates what a message costs in a scenario, and compares it with what deciding costs. */
+/** Simulates the cost of a message and compares it with the cost of deciding whether to send. */
 const studyOf = Effect.fnUntraced(function* (batch: number, request: Request) {
   const { runInThread } = yield* Effect.promise(() => import("./thread.ts"));
   const { pricedMessages, pricedProtocols } = yield* Effect.promise(

@@ -1,19 +1,19 @@
-/** The interface of what `resonance list` shows, and the names of all there is. */
+/** Names, types and scenario paths of the catalogues that `resonance list` shows. */
 import type { Parameters } from "../../sim/base/parameters.ts";
 
-/** One kind of a catalogue: a model with settings, or (a board, a dimension) with figures of its own. */
+/** A catalogue entry: a model with settings, or a board or dimension with fixed figures. */
 export interface CatalogueEntry {
   readonly summary: string;
   readonly source?: string;
   readonly parameters?: Parameters;
-  /** Of a protocol: what its nodes note for the record, and what each means. */
+  /** For a protocol: its counters and their meanings. */
   readonly facts?: { readonly [fact: string]: string };
 }
 
-/** Kind → what it is. Sections of a scenario without kinds have one entry, under their own name. */
+/** Entries by kind. A section without kinds has one entry, under its own name. */
 export type Catalogue = { readonly [kind: string]: CatalogueEntry };
 
-/** What there is to list, each with its singular; said here, since loading the catalogues themselves takes time. */
+/** Each catalogue's singular. Listed here because loading the catalogues is slow. */
 export const SINGULARS = {
   scenario: "scenario",
   nodes: "node",
@@ -41,10 +41,10 @@ export const SINGULARS = {
 
 export type CatalogueName = keyof typeof SINGULARS;
 
-/** The names of everything that can be listed, in the order of a scenario file. */
+/** All catalogue names, in scenario-file order. */
 export const catalogueNames = Object.keys(SINGULARS) as readonly CatalogueName[];
 
-/** Where a catalogue's settings stand in a scenario file, if not under its singular. */
+/** Scenario paths of catalogues whose path is not their singular. */
 const PLACES: { readonly [name in CatalogueName]?: string } = {
   scenario: "",
   nodes: "nodes",
@@ -59,7 +59,7 @@ const PLACES: { readonly [name in CatalogueName]?: string } = {
   units: "",
 };
 
-/** The path from a scenario's root to a kind's settings; empty at the root, and for what is no setting. */
+/** The path from the scenario root to a kind's settings; empty for the root and for non-settings. */
 export function placeOf(name: CatalogueName, kind: string): string {
   if (name === "protocols") return `protocols.${kind}`;
   if (name === "studies") return kind;

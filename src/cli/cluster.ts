@@ -1,4 +1,4 @@
-/** `resonance cluster`: whether some machines run a language model better together or alone. */
+/** `resonance cluster`: compares running a language model across several machines with running it on one. */
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";

@@ -1,4 +1,4 @@
-/** Parses and runs a command line, and reports failures in sentences. */
+/** Parses and runs a command line, and reports failures. */
 import * as NodeServices from "@effect/platform-node/NodeServices";
 import * as Cause from "effect/Cause";
 import * as CliConfig from "effect/cli/CliConfig";
@@ -14,10 +14,10 @@ import { complain } from "./terminal.ts";
 
 const config = CliConfig.layer({ builtIns: [GlobalFlag.Help, GlobalFlag.Version, GlobalFlag.Completions] });
 
-/** Does what the words say. It fails after it has said why on stderr; the failure has the exit code. */
+/** Runs a command line. A failure is printed to stderr and carries the exit code. */
 export function commandLine(words: readonly string[]): Effect.Effect<void, Failure> {
   return runWith(app, { version: VERSION })(withValuesBelowZero(words)).pipe(
-    // The presenter has said what is wrong with the usage.
+    // The presenter has already printed the usage error.
     Effect.catchTag("ShowHelp", () => Effect.fail(wrongInput())),
     Effect.catchCause((cause) =>
       Cause.hasInterruptsOnly(cause) ? Effect.interrupt : Effect.fail(fault(Cause.squash(cause))),
@@ -28,8 +28,8 @@ export function commandLine(words: readonly string[]): Effect.Effect<void, Failu
 }
 
 /**
- * The words as the parser takes them: it holds every word with a hyphen for a flag, so that a value below zero
- * (`--seed -5`, `--at "-5 min"`) is joined to the flag before it. No flag begins with a digit.
+ * Joins a negative value (`--seed -5`, `--at "-5 min"`) to its flag, as the parser would take it for a flag itself. No flag begins with a
+ * digit.
  */
 export function withValuesBelowZero(words: readonly string[]): string[] {
   const joined: string[] = [];

@@ -1,4 +1,4 @@
-/** The comparison of two runs, for people and programs. */
+/** Formats the comparison of two runs as text or JSON. */
 import type { FirstDifference, Pair } from "../experiment/diff/compare.ts";
 import { type Observable, observableDocument } from "../experiment/diff/observable.ts";
 import { wordsOf } from "../experiment/diff/words.ts";
@@ -6,10 +6,10 @@ import { VERSION } from "../experiment/version.ts";
 import type { Diffed } from "./rerun.ts";
 
 const US_PER_S = 1e6;
-/** Names shown of a list. */
+/** Maximum names shown per list. */
 const SHOWN_NAMES = 10;
 
-/** One JSON document. */
+/** The comparison as a JSON document. */
 export function diffDocument({ comparisons, ...diffed }: Diffed, isSame: boolean): object {
   const plain = (one: Observable | undefined) =>
     one === undefined ? null : { ...observableDocument(one), words: wordsOf(one) };
@@ -28,7 +28,7 @@ export function diffDocument({ comparisons, ...diffed }: Diffed, isSame: boolean
   };
 }
 
-/** The same in words. */
+/** The comparison as text. */
 export function diffText({ runs, storedBy, changes, drifts, only, comparisons }: Diffed): string {
   const lines = [...versionLines(runs, storedBy, changes)];
   for (const { run, protocol, stored, found, storedBy } of drifts) {
@@ -49,7 +49,7 @@ export function diffText({ runs, storedBy, changes, drifts, only, comparisons }:
   return `${lines.join("\n")}\n`;
 }
 
-/** Which versions wrote the runs, where any is another than this one: both are compared as this one runs them. */
+/** Notes runs stored by another version; both are re-run with this one. */
 function versionLines(
   runs: Pair<string>,
   storedBy: Pair<string | null>,

@@ -42,7 +42,7 @@ export const diff = Command.make(
   }),
 ).pipe(Command.withDescription("Find the first difference between two runs; exit code 0 if there is none"));
 
-/** Whether two runs do the same, with the same nodes and protocols. */
+/** Whether two runs have the same nodes, protocols and behaviour. */
 function areEqual({ only, comparisons }: Diffed): boolean {
   const alone = [...only, ...comparisons.flatMap((one) => one.only)];
   return alone.every((names) => names.length === 0) && comparisons.every(({ first }) => first === undefined);

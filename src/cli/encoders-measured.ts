@@ -1,4 +1,4 @@
-/** Measures encoders as asked on the command line. */
+/** Implementation of `resonance encoders`: measures the encoders and prints the result. */
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
 import type { Backend } from "../../models/encoder/text/backend.ts";
@@ -44,7 +44,7 @@ export const encodersMeasured = Effect.fnUntraced(function* (asked: Asked) {
 
 const PAGE_FILES = [REPORT_FILE, "data/encoders.csv", "charts/encoders.svg"];
 
-/** Said before the encoders work. */
+/** Fails early, before any encoding. */
 const freeFolder = Effect.fnUntraced(function* (folder: string) {
   const { requireFreeFor } = yield* Effect.promise(() => import("../library/sweep/page-folder.ts"));
   yield* tried(() => requireFreeFor(PAGE_FILES, folder));
@@ -83,7 +83,7 @@ const questionOf = Effect.fnUntraced(function* (file: string | undefined, mayMis
   return asked;
 });
 
-/** The encoders with all texts encoded. A default encoder whose packages are missing is left out, unless a back end is selected. */
+/** Opens the encoders and encodes all texts. A default encoder whose packages are missing is skipped, unless a back end is selected. */
 const opened = Effect.fnUntraced(function* ({ encoder: names, backend }: Asked, { pairs }: Question) {
   const texts = [...new Set(pairs.flatMap(({ first, second }) => [first, second]))];
   const encoders: MeaningEncoder[] = [];
@@ -103,7 +103,7 @@ const opened = Effect.fnUntraced(function* ({ encoder: names, backend }: Asked, 
   return encoders;
 });
 
-/** Said before some seconds of work, which the next call does not need. */
+/** Announces a few seconds of encoding, which is cached for later calls. */
 function announce(name: string, texts: number): void {
   Effect.runFork(complain(`${name} encodes ${count(texts)} texts. Their vectors are cached in ${cacheFolder()}.`));
 }

@@ -1,4 +1,4 @@
-/** `resonance encoders`: whether encoders of texts notice what people notice. */
+/** `resonance encoders`: measures how well text encoders agree with human similarity ratings. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { backend, json, listFlag, switchFlag, textFlag } from "./scenario-options.ts";

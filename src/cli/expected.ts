@@ -1,11 +1,11 @@
-/** The exit code of commands whose scenario expects something. */
+/** Turns a scenario's expectation outcomes into the command's exit status. */
 import * as Effect from "effect/Effect";
 import type { ExpectedOutcome } from "../verdict/expectations.ts";
 import { type Failure, wrongResult } from "./failure.ts";
 
 const WORDS = { "not met": "not met", open: "not certain yet" } as const;
 
-/** Fails where not all is met for certain; what was found has been told. */
+/** Fails unless every expectation is certainly met. The details have already been printed. */
 export function asExpected(outcomes: readonly ExpectedOutcome[]): Effect.Effect<void, Failure> {
   const told = (["not met", "open"] as const).flatMap((outcome) => {
     const count = outcomes.filter((one) => one === outcome).length;

@@ -1,11 +1,11 @@
-/** Explanations for terminals. */
+/** Formats the output of `resonance explain` for a terminal. */
 
 import type { Explained } from "../experiment/explain/explain.ts";
 import { FINDINGS, type Finding, type Survey } from "../experiment/explain/survey.ts";
 import { counted, times } from "../experiment/explain/words.ts";
 import type { ExplainedRun } from "./rerun.ts";
 
-/** Lines of each kind for a protocol, where all of them are told. Own choice. */
+/** Findings shown per kind and protocol in an overview. Our choice. */
 const SHOWN = 3;
 
 export function explainedText({ protocols, names }: ExplainedRun): string {
@@ -47,7 +47,7 @@ function surveyLines(
   ];
 }
 
-/** The options that tell more. */
+/** The options that explain a finding in detail. */
 function asking({ event, node }: Finding, protocol: string, names: readonly string[]): string {
   const which = node === undefined ? "" : ` --node ${names[node]}`;
   return `--protocol ${protocol}${which} --event "${event}"`;

@@ -21,7 +21,7 @@ const flags = {
   protocol: textFlag("protocol", "name", "Explain this protocol's run only"),
 };
 
-/** The scenario of a folder of `advise` or `sweep`, which keeps no single run; `undefined`: it is no such folder. */
+/** The scenario of an `advise` or `sweep` folder, which stores no single run; `undefined` for other paths. */
 async function scenarioOf(folder: string): Promise<string | undefined> {
   const { RESULTS_FILE } = await import("../experiment/sweep/store-file.ts");
   const { SCENARIO_FILE } = await import("../library/sweep/study-files.ts");
@@ -29,7 +29,7 @@ async function scenarioOf(folder: string): Promise<string | undefined> {
   if (!existsSync(join(folder, RESULTS_FILE)) || !existsSync(own)) return undefined;
   const { storedStudy } = await import("../library/sweep/sweep.ts");
   const { scenarioWithLogs } = await import("../library/sweep/study-logs.ts");
-  // The copy in the folder names logs from where the scenario lay.
+  // The folder's copy names logs relative to the original scenario.
   const first = await scenarioWithLogs(folder, await storedStudy(folder));
   const isThere = first !== undefined && existsSync(first);
   return isThere && readFileSync(first, "utf8") === readFileSync(own, "utf8") ? first : own;

@@ -1,4 +1,4 @@
-/** Failures of a command, with their exit codes. */
+/** Command failures and their exit codes. */
 import * as Data from "effect/Data";
 import * as Effect from "effect/Effect";
 import { errorExitCode } from "effect/Runtime";
@@ -7,17 +7,17 @@ import { systemReason } from "../library/system-reason.ts";
 
 /** Exit codes; 0 is success and 130 an interruption (Ctrl-C). */
 export const EXIT = {
-  /** The run found something wrong. */
+  /** The run found a problem. */
   wrongResult: 1,
-  /** What was found could not be written. */
+  /** The results could not be written. */
   notWritten: 1,
-  /** The input or the usage is wrong. */
+  /** Bad input or usage. */
   wrongInput: 2,
-  /** Neither: a fault of this program (EX_SOFTWARE of sysexits.h). */
+  /** A bug in this program (EX_SOFTWARE in sysexits.h). */
   fault: 70,
 } as const;
 
-/** A failure in sentences for people, each printed on stderr. */
+/** A failure with messages to print on stderr. */
 export class Failure extends Data.TaggedError("Failure")<{
   readonly sentences: readonly string[];
   readonly exitCode: (typeof EXIT)[keyof typeof EXIT];
@@ -25,12 +25,12 @@ export class Failure extends Data.TaggedError("Failure")<{
   override readonly [errorExitCode] = this.exitCode;
 }
 
-/** The input or the usage is wrong. */
+/** A failure for bad input or usage. */
 export function wrongInput(...sentences: readonly string[]): Failure {
   return new Failure({ sentences, exitCode: EXIT.wrongInput });
 }
 
-/** `--backend` was given, and would have no effect. */
+/** A failure for a `--backend` that would have no effect. */
 export function withoutNeuralEncoder(backend: string): Failure {
   return wrongInput(
     `--backend ${backend} applies to neural encoders, and none is selected.`,
@@ -38,21 +38,21 @@ export function withoutNeuralEncoder(backend: string): Failure {
   );
 }
 
-/** The run found something wrong. */
+/** A failure for a problem that the run found. */
 export function wrongResult(...sentences: readonly string[]): Failure {
   return new Failure({ sentences, exitCode: EXIT.wrongResult });
 }
 
-/** Results that stdout did not take. */
+/** A failure to write to stdout. */
 export function notWritten(error: unknown): Failure {
   const sentence = `The output could not be written to stdout: ${systemReason(error)}.`;
   return new Failure({ sentences: [sentence], exitCode: EXIT.notWritten });
 }
 
-/** What the system says of places that are protected, full, or no folders: the user can mend it. */
+/** File system errors that the user can fix: protected, full, or not a folder. */
 const REFUSALS = ["EACCES", "EPERM", "EROFS", "ENOSPC", "EDQUOT", "ENOTDIR", "EEXIST", "EISDIR"];
 
-/** Errors of the library whose messages are sentences about what was asked for. */
+/** Library errors whose messages describe bad input. */
 const ABOUT_INPUT = [
   "ScenarioError",
   "SweepStoreError",
@@ -64,7 +64,7 @@ const ABOUT_INPUT = [
   "ClusterError",
 ];
 
-/** Something that should not have happened; or input that is wrong, or a file that the system refuses: no faults of the program. */
+/** Classifies an error as bad input, a file system problem, or otherwise a bug. */
 export function fault(error: unknown): Failure {
   if (error instanceof Failure) return error;
   if (error instanceof EncoderError) return wrongInput(error.message, error.hint);
@@ -77,12 +77,12 @@ export function fault(error: unknown): Failure {
   return new Failure({ sentences: [`Internal error, please report it: ${message}`], exitCode: EXIT.fault });
 }
 
-/** Work as an effect, which fails as {@link fault} says unless another `failureOf` is given. */
+/** Wraps asynchronous work as an effect, converting errors with `failureOf` (default: {@link fault}). */
 export function attempt<A>(act: (signal: AbortSignal) => Promise<A>, failureOf = fault): Effect.Effect<A, Failure> {
   return Effect.tryPromise({ try: act, catch: failureOf });
 }
 
-/** As {@link attempt}, of work that is done at once. */
+/** Like {@link attempt}, for synchronous work. */
 export function tried<A>(act: () => A, failureOf = fault): Effect.Effect<A, Failure> {
   return Effect.try({ try: act, catch: failureOf });
 }

@@ -1,4 +1,4 @@
-/** Result folders as the commands use them. What reads and writes them is loaded only where a command needs it. */
+/** Effect wrappers for result folders, which load the library lazily. */
 import * as Effect from "effect/Effect";
 import type { FolderFiles } from "../experiment/store/layout.ts";
 import type { Draft } from "../library/result-folder.ts";
@@ -7,19 +7,19 @@ import { complain } from "./terminal.ts";
 
 const library = () => import("../library/result-folder.ts");
 
-/** Reserves a folder for results, and says what killed runs had left there. */
+/** Reserves a result folder and reports any leftovers of killed runs. */
 export const reserved = Effect.fnUntraced(function* (folder: string) {
   const draft = yield* attempt(async () => (await library()).reserve(folder));
   if (draft.cleared.length > 0) yield* complain(`Cleaned up after a killed run (${draft.cleared.join(", ")}).`);
   return draft;
 });
 
-/** Puts results in their place. */
+/** Writes the files and moves the draft into place. */
 export function published(draft: Draft, files: FolderFiles): Effect.Effect<void, Failure> {
   return attempt(async () => (await library()).publish(draft, files));
 }
 
-/** Puts a page and its pictures into a folder that has results. */
+/** Replaces the page and its images in a result folder. */
 export function withPage(folder: string, files: FolderFiles): Effect.Effect<void, Failure> {
   return attempt(async () => (await library()).replacePage(folder, files));
 }

@@ -1,4 +1,4 @@
-/** Reads frames from descriptions in JSON, such as `frame decode --data` prints. */
+/** A frame read from JSON, such as `frame decode --data` prints. */
 import { distance } from "fastest-levenshtein";
 import type { Frame, Slice } from "../../sim/protocol/resonance/vframe/frame.ts";
 import { type JsonObject, jsonSlice } from "../../sim/protocol/resonance/vframe/json-slice.ts";
@@ -22,13 +22,17 @@ export interface Described {
 
 type Fields = { readonly [name: string]: unknown };
 
-/** What decoding computes; it is computed anew here. */
+/** Fields that decoding derives; they are recomputed here. */
 const COMPUTED = ["version", "typeName", "flagNames", "numSlices", "sliceLen", "modalityName", "crc32", "warnings"];
 const FRAME_FIELDS = ["type", "flags", "streamId", "frameSeq", "spaceHash32", "modality", "slices", ...COMPUTED];
 const DATA = ["values", "json", "text", "hex", "base64"];
 const SLICE_FIELDS = ["dtype", "shape", ...DATA, "dtypeName", "bytes", "sha256"];
 
-/** @param hasKey the frame can be sealed. @throws Failure, or FrameError where the frame cannot be */
+/**
+ * Parses a frame's JSON description.
+ * @param hasKey whether a sealing key was given
+ * @throws Failure, or FrameError for an invalid frame
+ */
 export function describedFrame(text: string, hasKey: boolean): Described {
   const fields = requireObject(parsed(text), "The description", FRAME_FIELDS);
   const flags = flagsOf(fields.flags);
@@ -83,7 +87,7 @@ function payloadOf({ text, hex, base64 }: Fields, path: string): Uint8Array {
   if (name === "text") return new TextEncoder().encode(given);
   if (name === "hex") return hexBytes(given, `${path}.hex`);
   const bytes = Buffer.from(given, "base64");
-  // The runtime skips what is no base64; written again it must be the same.
+  // Node skips invalid base64, so check the round trip.
   if (bytes.toString("base64").replace(/=+$/, "") !== given.replace(/=+$/, ""))
     throw wrong(`${path}.base64`, given, "base64");
   return new Uint8Array(bytes);
@@ -109,7 +113,7 @@ function flagsOf(given: unknown): number {
   return given.reduce((flags: number, name: string) => flags | FLAG_BITS[name], 0);
 }
 
-/** The number of a name, or a number that has one. */
+/** Accepts a name or its number. */
 function named(given: unknown, names: readonly string[], path: string): number {
   const number = typeof given === "string" ? names.indexOf(given) : given;
   if (typeof number === "number" && names[number] !== undefined) return number;
@@ -127,7 +131,7 @@ function whole(given: unknown, path: string): number {
   throw wrong(path, given, "a whole number of 32 bits");
 }
 
-/** @param known the fields that there are; left out: any */
+/** @param known the permitted fields; default: any */
 function requireObject(given: unknown, path: string, known?: readonly string[]): Fields {
   if (typeof given !== "object" || given === null || Array.isArray(given)) throw wrong(path, given, "an object");
   const unknown = known && Object.keys(given).find((name) => !known.includes(name));

@@ -1,9 +1,9 @@
-/** A decoded frame as data, and as text for people. */
+/** Formats V-Frames as JSON, as text, or as an annotated hex dump. */
 import { createHash } from "node:crypto";
 import type { DecodedFrame, Slice } from "../../sim/protocol/resonance/vframe/frame.ts";
 import { DTYPE_NAMES, FLAG, MODALITY_NAMES, TYPE_NAMES } from "../../sim/protocol/resonance/vframe/layout.ts";
 
-/** 64-bit numbers are decimal texts, since JSON's numbers are doubles. */
+/** 64-bit numbers are decimal strings, since JSON numbers are doubles. */
 export interface FrameDocument {
   readonly version: number;
   readonly type: number;
@@ -44,7 +44,10 @@ export function flagNames(flags: number): readonly string[] {
   return Object.keys(FLAG_BITS).filter((name) => (flags & FLAG_BITS[name]) !== 0);
 }
 
-/** @param withData gives the payloads as well */
+/**
+ * Converts a decoded frame to JSON.
+ * @param withData include the payloads
+ */
 export function decodedDocument(frame: DecodedFrame, withData: boolean): FrameDocument {
   const { version, flags, sliceLengths, crc32 } = frame.header;
   return {
@@ -77,7 +80,7 @@ function sliceDocument({ dtype, shape, payload }: Slice, withData: boolean): Sli
   };
 }
 
-/** The same for people. */
+/** Formats a decoded frame as text. */
 export function decodedText(document: FrameDocument): string {
   const { typeName, modalityName, streamId, frameSeq, flagNames, spaceHash32, slices, crc32 } = document;
   const flags = flagNames.length === 0 ? "no flags" : flagNames.join(" + ");

@@ -1,4 +1,4 @@
-/** A frame's bytes, field by field: as far as they go, even where the frame is wrong. */
+/** Field-by-field hex dump, which also works on damaged frames. */
 import { decodeFrame } from "../../sim/protocol/resonance/vframe/decode.ts";
 import type { Slice } from "../../sim/protocol/resonance/vframe/frame.ts";
 import { FrameError } from "../../sim/protocol/resonance/vframe/frame-error.ts";
@@ -18,10 +18,10 @@ import {
 import type { Opener } from "../../sim/protocol/resonance/vframe/seal.ts";
 import { flagNames } from "./frame-document.ts";
 
-/** Bytes of a field that are shown. */
+/** Maximum bytes shown per field. */
 const SHOWN_BYTES = 16;
 const HEX_COLUMNS = 3 * SHOWN_BYTES;
-/** Slice lengths, and slices, that are shown one by one. */
+/** Maximum slices shown individually. */
 const SHOWN_SLICES = 64;
 
 interface Field {
@@ -32,11 +32,14 @@ interface Field {
 
 export interface Dump {
   readonly text: string;
-  /** Why the bytes are no good frame, as a sentence. */
+  /** Why the frame is invalid. */
   readonly problem?: string;
 }
 
-/** @param opener opens a sealed body; without it, its bytes are shown as they are, which is not a problem */
+/**
+ * Dumps a frame's bytes.
+ * @param opener decrypts a sealed body; without it the raw bytes are shown, which is not an error
+ */
 export function dump(bytes: Uint8Array, opener: Opener | undefined): Dump {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const lines = new Lines(bytes, view);
@@ -56,7 +59,7 @@ export function dump(bytes: Uint8Array, opener: Opener | undefined): Dump {
   return closing(lines, bytes, opener, isOpaque);
 }
 
-/** What follows the fields: the slices of a body that was not plain, and what is wrong. */
+/** Appends the slices of a compressed or sealed body, and any problems. */
 function closing(lines: Lines, bytes: Uint8Array, opener: Opener | undefined, isOpaque: boolean): Dump {
   try {
     const { slices, warnings } = decodeFrame(bytes, opener === undefined ? {} : { opener });
@@ -84,7 +87,7 @@ const HEAD: readonly Field[] = [
   { name: "num_slices", length: 8, meaning: (view, at) => String(view.getBigUint64(at, true)) },
 ];
 
-/** How many slices to show, and whether the body hides them. */
+/** How many slices to show, and whether the body is compressed or sealed. */
 function shapeOf(view: DataView): { readonly count: number; readonly isOpaque: boolean } {
   if (view.byteLength < AT.sliceLen) return { count: 0, isOpaque: false };
   const stated = view.getBigUint64(AT.numSlices, true);
@@ -92,7 +95,7 @@ function shapeOf(view: DataView): { readonly count: number; readonly isOpaque: b
   const room = Math.floor((view.byteLength - AT.sliceLen) / SLICE_LEN_BYTES);
   const flags = view.getUint16(AT.flags, true);
   const body = headerBytes(Number(stated));
-  // A body that only claims to be compressed begins with a dtype.
+  // A body that is flagged as compressed but is not begins with a dtype.
   const isZstd = (flags & FLAG.zstd) !== 0 && body < view.byteLength && !isDtype(view.getUint8(body));
   return { count: Math.min(count, room), isOpaque: isZstd || (flags & FLAG.xchacha) !== 0 };
 }
@@ -125,7 +128,7 @@ function dtypeName(dtype: number): string {
   return isDtype(dtype) ? DTYPE_NAMES[dtype] : "unknown";
 }
 
-/** Lines of fields, one behind the other. */
+/** Accumulates one line per field. */
 class Lines {
   /** Offset of the next field. */
   at = 0;
@@ -142,7 +145,7 @@ class Lines {
     this.addTo(this.#bytes.length, fields);
   }
 
-  /** Adds fields up to this offset; one that is cut short is marked, those behind it are left out. */
+  /** Adds fields up to `end`. A truncated field is marked, and later ones are omitted. */
   addTo(end: number, fields: readonly Field[]): void {
     for (const { name, length, meaning } of fields) {
       const found = Math.min(length, end - this.at);

@@ -1,4 +1,4 @@
-/** Frames and descriptions from files and from stdin, and the session of sealed frames from the command line. */
+/** Input of `resonance frame`: frames and JSON descriptions from files or stdin, and sealing keys from the command line. */
 import { closeSync, openSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { FRAME_BYTES_MAX } from "../../sim/protocol/resonance/vframe/layout.ts";
 import { Opener, type SealedSession, Sealer } from "../../sim/protocol/resonance/vframe/seal.ts";
@@ -6,16 +6,19 @@ import { fileText } from "../library/file-text.ts";
 import { systemReason } from "../library/system-reason.ts";
 import { wrongInput } from "./failure.ts";
 
-/** More than the hexadecimal text, or the description, of any frame needs. */
+/** Larger than any frame's hex text or description. */
 const INPUT_BYTES_MAX = 4_194_304;
 
-/** The bytes of a frame. One byte more than a frame may have is enough to refuse it. */
+/** Reads a frame, up to one byte past the maximum length, which suffices to reject it. */
 export async function frameBytes(path: string, isHex: boolean): Promise<Uint8Array> {
   if (isHex) return hexBytes(await inputText(path), nameOf(path));
   return inputBytes(path, FRAME_BYTES_MAX + 1);
 }
 
-/** @throws Failure where it cannot be read, or is far too long */
+/**
+ * Reads a text file or stdin.
+ * @throws Failure if it is unreadable or too long
+ */
 export async function inputText(path: string): Promise<string> {
   const bytes = await inputBytes(path, INPUT_BYTES_MAX + 1);
   if (bytes.length > INPUT_BYTES_MAX)
@@ -23,7 +26,10 @@ export async function inputText(path: string): Promise<string> {
   return fileText(Buffer.from(bytes));
 }
 
-/** Writes to a file that must not be there yet; a failure leaves none. @throws Failure */
+/**
+ * Writes a file that must not exist yet; a failure leaves no file.
+ * @throws Failure
+ */
 export function writeNew(path: string, content: string | Uint8Array): void {
   try {
     writeFileSync(path, content, { flag: "wx" });
@@ -77,13 +83,19 @@ export interface SessionOptions {
   readonly direction: string | undefined;
 }
 
-/** @throws Failure or FrameError where the options are not right */
+/**
+ * Creates an opener if a key is given.
+ * @throws Failure or FrameError for invalid options
+ */
 export function openerOf(options: SessionOptions): Opener | undefined {
   const session = requireSession(options);
   return session && new Opener(session);
 }
 
-/** @throws Failure or FrameError where the options are not right */
+/**
+ * Creates a sealer if a key is given.
+ * @throws Failure or FrameError for invalid options
+ */
 export function sealerOf(options: SessionOptions): Sealer | undefined {
   const session = requireSession(options);
   return session && new Sealer(session);
@@ -97,7 +109,11 @@ function requireSession({ key, salt, direction = "initiator" }: SessionOptions):
   return { key: hexBytes(key, "--key"), salt: hexBytes(salt, "--salt"), direction };
 }
 
-/** Bytes written in hexadecimal, white space aside. @param what names the text. @throws Failure where it is none */
+/**
+ * Parses hex text, ignoring white space.
+ * @param what names the text in errors
+ * @throws Failure if it is not hex
+ */
 export function hexBytes(text: string, what: string): Uint8Array {
   const digits = text.replace(/^\s*0x/i, "").replace(/\s+/g, "");
   const wrong = /[^0-9a-f]/i.exec(digits);

@@ -1,4 +1,4 @@
-/** `resonance frame`: V-Frames between files, JSON and people. */
+/** `resonance frame`: encodes, decodes and inspects V-Frames. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { type Failure, fault, wrongInput } from "./failure.ts";
@@ -65,11 +65,11 @@ export const frame = Command.make("frame").pipe(
 interface Report {
   readonly output: string | Uint8Array;
   readonly complaints: readonly string[];
-  /** What is wrong after all. */
+  /** Raised after the output is printed. */
   readonly failure?: Failure;
 }
 
-/** Does the work and prints what came of it; whatever is wrong with the frame is wrong input. */
+/** Runs the work and prints its output. An invalid frame counts as bad input. */
 const reporting = Effect.fnUntraced(function* (work: () => Promise<Report>) {
   const { FrameError } = yield* Effect.promise(() => import("../../sim/protocol/resonance/vframe/frame-error.ts"));
   const { output, complaints, failure } = yield* Effect.tryPromise({

@@ -1,11 +1,11 @@
-/** Help and usage errors: help that was asked for goes to stdout, anything else to stderr. */
+/** Prints help and usage errors: requested help to stdout, anything else to stderr. */
 
 import * as CliOutput from "effect/cli/CliOutput";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
 import * as Effect from "effect/Effect";
 import { complain, print } from "./terminal.ts";
 
-/** Presents help and usage errors. Wherever they go, colour depends on stdout's terminal: piped output has none. */
+/** Colour always follows stdout's terminal, so piped output has none. */
 export const presenter = CliOutput.layerPresenter({
   present: Effect.fnUntraced(function* (event) {
     const { canColor } = yield* TerminalCapabilities;

@@ -1,4 +1,4 @@
-/** `resonance init`: a first scenario for a log of one's own. */
+/** `resonance init`: drafts a scenario for a user's log. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { tried, wrongInput } from "./failure.ts";
@@ -15,7 +15,7 @@ const alarm = textFlag(
 );
 const out = textFlag("out", "file", "Write the scenario to this file, which must not exist yet, instead of stdout");
 
-/** A command as it can be typed here: npx finds what is not on the path of programs. */
+/** A command as the user would type it, with npx if necessary. */
 function asTyped(...words: readonly string[]): string {
   return [programName(), ...words].join(" ");
 }

@@ -1,4 +1,4 @@
-/** `resonance inspect`: how a log of readings is understood. */
+/** `resonance inspect`: shows how a log of readings or a mesh file is interpreted. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { logOptions, wishesOf } from "./log-options.ts";

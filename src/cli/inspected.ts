@@ -1,4 +1,4 @@
-/** A log from the disk, understood. */
+/** Reads and summarises log and mesh files for commands. */
 import * as Effect from "effect/Effect";
 import { SettingError } from "../../sim/base/setting-error.ts";
 import type { Wishes } from "../files/log/wishes.ts";
@@ -13,22 +13,22 @@ import { openLog } from "../library/open-log.ts";
 import { blocking } from "./blocking.ts";
 import { type Failure, fault, tried, wrongInput } from "./failure.ts";
 
-/** Reads a log. Fails with one sentence for the cause and one for the cure. */
+/** Summarises a log. A failure names the cause and the remedy. */
 export function inspected(file: string, wishes: Wishes): Effect.Effect<LogSummary | InspectedTexts, Failure> {
   return tried(() => blocking(() => inspectionOf(openLog(file), baseName(file), wishes)), logFailure);
 }
 
-/** The mesh that a file describes; `undefined` where it describes none. Fails as {@link inspected}. */
+/** Reads a mesh; `undefined` if the file is not one. Fails like {@link inspected}. */
 export function meshFrom(file: string): Effect.Effect<KnownMesh | undefined, Failure> {
   return tried(() => blocking(() => meshInFile(file)), logFailure);
 }
 
-/** The facts of a mesh; `undefined` where the file describes none. Fails as {@link inspected}. */
+/** Summarises a mesh; `undefined` if the file is not one. Fails like {@link inspected}. */
 export function inspectedMesh(file: string): Effect.Effect<MeshSummary | undefined, Failure> {
   return Effect.map(meshFrom(file), (mesh) => mesh && meshSummary(mesh, baseName(file)));
 }
 
-/** What keeps a log from being read, in two sentences. */
+/** Converts a log-reading error to a failure with cause and remedy. */
 export function logFailure(error: unknown): Failure {
   if (!(error instanceof SettingError)) return fault(error);
   if ("sentences" in error) return wrongInput(...(error.sentences as readonly string[]));

@@ -1,4 +1,4 @@
-/** What `--check` found: how a run broke what must hold whatever the protocol, and how to look at it. */
+/** Reports the invariant violations that `--check` found, with commands to investigate them. */
 import * as Effect from "effect/Effect";
 import { clock } from "../experiment/explain/times.ts";
 import { INVARIANTS, type Violation } from "../experiment/invariants/violation.ts";
@@ -8,13 +8,13 @@ import { type Failure, wrongResult } from "./failure.ts";
 import { complain } from "./terminal.ts";
 
 const US_PER_S = 1e6;
-/** So long before a violation a trace begins that tells what led to it, s. Own choice. */
+/** The suggested trace starts this long before a violation. Our choice. */
 const BEFORE_S = 60;
 
 const NOT_CHECKED =
   "Not checked: airtime where the radio has no limit for it, and memory that a node's snapshot leaves out.";
 
-/** Fails where protocols broke an invariant; passes where none did, or nobody asked. */
+/** Fails if any protocol violated an invariant; passes if none was checked. */
 export function asItMust(
   { protocols }: Pick<RunResult, "protocols">,
   request: Request,

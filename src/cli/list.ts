@@ -1,4 +1,4 @@
-/** `resonance list`: what a scenario can contain. */
+/** `resonance list`: lists the kinds and settings that a scenario can contain. */
 
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";

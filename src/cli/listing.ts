@@ -1,4 +1,4 @@
-/** What `resonance list` shows, as text and as data. */
+/** Formats catalogues for `resonance list`, as text and as JSON. */
 import type { BoardRadios } from "../../models/board/board.ts";
 import { wrap } from "../../reports/text.ts";
 import type { Parameters } from "../../sim/base/parameters.ts";
@@ -13,11 +13,14 @@ export interface ListedKind {
   readonly source?: string;
   readonly settings: readonly SettingRow[];
   readonly figures: { readonly [name: string]: unknown };
-  /** Of a protocol: what its nodes note for the record; results count each as `facts.NAME`. */
+  /** For a protocol: its counters, which appear in results as `facts.NAME`. */
   readonly facts?: { readonly [fact: string]: string };
 }
 
-/** A catalogue as data. @param settingsOf left out: all settings */
+/**
+ * A catalogue as data.
+ * @param settingsOf selects settings; default: all
+ */
 export function listed(
   catalogue: Catalogue,
   settingsOf: (parameters: Parameters, kind: string) => readonly SettingRow[] = (parameters) => settingRows(parameters),
@@ -42,7 +45,7 @@ export function selected(name: CatalogueName, catalogue: Catalogue, query: Query
   );
 }
 
-/** The same as text; a kind that matches in itself comes with its place in a scenario and its summary. */
+/** The matches as text; a kind that itself matches is shown with its scenario path and summary. */
 export function selectedText(name: CatalogueName, catalogue: Catalogue, query: Query, width: number): string {
   const blocks = selected(name, catalogue, query).map(({ kind, summary, settings }) => {
     const place = placeOf(name, kind);
@@ -55,7 +58,7 @@ export function selectedText(name: CatalogueName, catalogue: Catalogue, query: Q
   return `${blocks.join("\n\n")}\n`;
 }
 
-/** Where some of a setting's choices match, the others need no explanation. */
+/** If some choices match, hides the others. */
 function narrowed(row: SettingRow, query: Query): SettingRow {
   const choices = row.choices?.filter(({ name, doc = "" }) => query.isIn(name, doc)) ?? [];
   return choices.length === 0 ? row : { ...row, choices };
@@ -93,26 +96,26 @@ function settingText(row: SettingRow, width: number): readonly string[] {
   ];
 }
 
-/** With a capital and a full stop, whether or not its description has them. */
+/** Capitalises and adds a full stop if needed. */
 function sentence(doc: string): string {
   const isName = /^\w+:/u.test(doc);
   const begin = isName ? doc : doc.charAt(0).toUpperCase() + doc.slice(1);
   return /[.!?:…]$/u.test(begin) ? begin : `${begin}.`;
 }
 
-/** A figure, or several under one name, each with a line. */
+/** One line per figure, flattening one level of nesting. */
 function figureLines(name: string, value: unknown): readonly string[] {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return [`${name} = ${written(value)}`];
   return Object.entries(value).map(([own, one]) => `${name}.${own} = ${written(one)}`);
 }
 
-/** A default as a scenario file would say it. */
+/** A value in scenario-file syntax. */
 function written(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(written).join(", ")}]`;
   return typeof value === "object" && value !== null ? JSON.stringify(value) : String(value);
 }
 
-/** What an entry without settings says about itself. */
+/** The figures of an entry without settings. */
 function figuresOf(entry: CatalogueEntry): { readonly [name: string]: unknown } {
   if (entry.parameters !== undefined) return {};
   const { summary, source, ...figures } = entry;
@@ -121,7 +124,7 @@ function figuresOf(entry: CatalogueEntry): { readonly [name: string]: unknown } 
   );
 }
 
-/** Figures of a board's radios: those of IEEE 802.15.4 stand among the board's own, others under the radio's name. */
+/** IEEE 802.15.4 figures are listed with the board's own, others under the radio's name. */
 function ofRadios(radios: unknown): [string, unknown][] {
   const { ieee802154, ...others } = radios as BoardRadios;
   return [...Object.entries(ieee802154 ?? {}), ...Object.entries(others)];

@@ -1,4 +1,4 @@
-/** How a scenario's log of readings, texts or several quantities is understood, for `validate` and `run`. */
+/** Summarises a scenario's sensor log (readings, texts or several quantities) for `validate` and `run`. */
 import { keyOf } from "../../sim/base/chance.ts";
 import { sayingOf } from "../../sim/base/symbols.ts";
 import type { FileTexts } from "../experiment/build/file-texts.ts";
@@ -11,14 +11,14 @@ import { type LogSummary, summaryOf } from "../library/draft/log-summary.ts";
 import type { MessageFacts } from "../library/draft/texts-summary.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 
-/** What a CSV file of readings holds, in the file's own time. */
+/** Summary of a CSV file of readings, in the file's own time base. */
 export interface CsvFacts extends LogSummary {
   /** The same as `min` and `max`. */
   readonly minimum: number;
   readonly maximum: number;
 }
 
-/** The facts of a scenario's own readings, as a run reads them; `undefined` where its sensor is no CSV file. */
+/** Summarises the readings as a run parses them; `undefined` unless the sensor is a CSV file. */
 export function csvFacts({ settings: { sensor }, sensorUnit }: Scenario, text: FileTexts): CsvFacts | undefined {
   if (sensor.kind !== "csv") return undefined;
   const fileName = baseName(sensor.file);
@@ -43,7 +43,7 @@ export function csvFacts({ settings: { sensor }, sensorUnit }: Scenario, text: F
   return { ...summary, minimum: summary.min, maximum: summary.max };
 }
 
-/** `undefined` where the sensor reads no such log. */
+/** Summarises a log of texts or quantities; `undefined` if the sensor reads none. */
 export function messageFacts({ settings: { sensor } }: Scenario, text: FileTexts): MessageFacts | undefined {
   if ((sensor.kind !== "text" && sensor.kind !== "quantities") || sensor.file === undefined) return undefined;
   const { nodeNames = [""], durationUs = 0, ...built } = buildSensor(sensor, text);

@@ -1,4 +1,4 @@
-/** Options that settle what a log leaves open. */
+/** Flags that resolve ambiguities in a log: columns, date order, time zone and decimals. */
 import * as Flag from "effect/cli/Flag";
 import { DATE_ORDERS, type Wishes } from "../files/log/wishes.ts";
 import { optional, type TypedFor, textFlag } from "./scenario-options.ts";
@@ -25,7 +25,6 @@ export const logOptions = {
   ),
 };
 
-/** The options as they are given. */
 export type GivenLogOptions = TypedFor<typeof logOptions>;
 
 export function wishesOf(given: GivenLogOptions): Wishes {

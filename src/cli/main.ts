@@ -1,4 +1,4 @@
-/** The process: arguments in, exit code out. */
+/** Entry point of the CLI. */
 import * as NodeRuntime from "@effect/platform-node/NodeRuntime";
 import { defaultTeardown } from "effect/Runtime";
 import { endThreads } from "../library/thread.ts";

@@ -1,4 +1,4 @@
-/** `resonance merge`: one folder of the shards of a sweep. */
+/** `resonance merge`: merges the shards of a sweep into one folder. */
 import { join } from "node:path";
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
@@ -15,7 +15,7 @@ const folders = Argument.String("folder").pipe(
   Argument.withDescription("Folders that `resonance sweep --shard` has written"),
   Argument.atLeast(1),
 );
-/** More differences have the same cause. */
+/** Further differences have the same cause. */
 const TOLD = 10;
 
 export const merge = Command.make(

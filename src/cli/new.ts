@@ -1,4 +1,4 @@
-/** `resonance new`: a project with a protocol, board or other kind of one's own that works. */
+/** `resonance new`: creates a working project for a custom protocol, board or other model. */
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";

@@ -1,4 +1,4 @@
-/** The addresses of a mesh's nodes, by name. */
+/** Parses the peer addresses of `resonance node`. */
 import { readFileSync } from "node:fs";
 import { sentencesOf } from "../library/scenario-file.ts";
 import { systemReason } from "../library/system-reason.ts";
@@ -9,10 +9,14 @@ import { type Carriage, type Endpoint, endpointOf, textOf } from "../transport/s
 import { type Failure, wrongInput } from "./failure.ts";
 import type { PlannedNode } from "./node-plan.ts";
 
-/** Endpoints by the names of nodes. */
+/** Endpoints by node name. */
 export type PeerMap = ReadonlyMap<string, Endpoint>;
 
-/** An endpoint as people write it. @param carriage the only one that will do @throws Failure */
+/**
+ * Parses an endpoint.
+ * @param carriage the required transport, if any
+ * @throws Failure
+ */
 export function requireEndpoint(text: string, carriage?: Carriage): Endpoint {
   const endpoint = endpointOf(text);
   const isSuitable = endpoint !== undefined && (carriage === undefined || carriage === endpoint.carriage);
@@ -21,7 +25,10 @@ export function requireEndpoint(text: string, carriage?: Carriage): Endpoint {
   throw wrongInput(`${JSON.stringify(text)} is not an address such as ${examples}.`);
 }
 
-/** The map in a YAML (or JSON) file. @throws Failure */
+/**
+ * Reads peers from a YAML or JSON file.
+ * @throws Failure
+ */
 export function peersInFile(file: string, names: readonly string[]): PeerMap {
   const parsed = parseYaml(contents(file), file);
   if (!parsed.ok) throw wrongInput(...sentencesOf(parsed.problems));
@@ -30,7 +37,11 @@ export function peersInFile(file: string, names: readonly string[]): PeerMap {
   return peersOf(plain.value, file, names);
 }
 
-/** @param where what to call it in sentences @throws Failure */
+/**
+ * Validates a parsed map of peers.
+ * @param where names the source in errors
+ * @throws Failure
+ */
 export function peersOf(document: unknown, where: string, names: readonly string[]): PeerMap {
   if (typeof document !== "object" || document === null || Array.isArray(document))
     throw wrongInput(`${where} is not a map of names and addresses, such as node-1: udp://127.0.0.1:4711.`);
@@ -42,7 +53,10 @@ export function peersOf(document: unknown, where: string, names: readonly string
   return peers;
 }
 
-/** The node's neighbours with their endpoints. @throws Failure where one is missing, or cannot be reached from `own` */
+/**
+ * The node's neighbours with their endpoints.
+ * @throws Failure if one is missing or unreachable from `own`
+ */
 export function neighboursIn(peers: PeerMap, { plan }: PlannedNode, own: Endpoint): readonly Peer[] {
   if (own.isPublished === true)
     throw wrongInput(`${plan.name} is at ${textOf(own)}: start that program itself, or remove published+.`);

@@ -1,4 +1,4 @@
-/** From a scenario and a name to one node of its network, ready for real sockets. */
+/** Configures one node of a scenario to run on real sockets. */
 import { randomInt } from "node:crypto";
 import { processorFor, workDurationUs } from "../../models/accelerator/processor.ts";
 import { deriveKey, deriveKeyFrom, keyOf, uniform } from "../../sim/base/chance.ts";
@@ -21,36 +21,37 @@ import type { Outlet } from "../transport/published/outlet.ts";
 import type { NodePlan } from "../transport/real-node.ts";
 import { wrongInput } from "./failure.ts";
 
-/** Where a node's draws come from. */
+/** Source of a node's random numbers. */
 export type Chance = "simulated" | "fresh";
-/** As fine as the runtime draws integers. */
+/** Resolution of the runtime's random integers. */
 const FRESH_STEPS = 2 ** 47;
 
-/** A node of a scenario, and what is beside it of use. */
+/** A node's plan with its context from the scenario. */
 export interface PlannedNode {
   readonly plan: NodePlan;
   readonly durationUs: number;
-  /** What a stepped clock needs to know. */
+  /** Parameters for a stepped clock. */
   readonly stepping: {
     readonly epochMs: number;
     readonly driftPpm: number;
     /** Shortest and longest delay of a link. */
     readonly latencyUs: readonly [number, number];
-    /** How long the scenario's board takes. */
+    /** Processing time on the scenario's board. */
     readonly workUs: (work: Work) => number;
   };
   /** The unit of the sensor's values. */
   readonly unit: string | undefined;
-  /** What values stand for. */
+  /** Meanings of symbolic values. */
   readonly symbols: Symbols;
-  /** All names of the network. */
+  /** All node names. */
   readonly names: readonly string[];
 }
 
 /**
- * @param chance what the node draws: `simulated`, as it would in the simulation, or `fresh`, as real nodes must: who restarts
- *   and draws the salt of a session that was before would seal two bodies with one nonce
- * @throws Failure where the scenario is wrong, or has no such node or protocol
+ * Builds the plan for a named node.
+ * @param chance `simulated` draws as in the simulation. Real nodes need `fresh`: repeating a session's salt after a restart would reuse a
+ * nonce
+ * @throws Failure for an invalid scenario or an unknown node or protocol
  */
 export function plannedNode(
   request: Request,
@@ -130,13 +131,13 @@ function planOf(
   };
 }
 
-/** How published programs are told the protocol's states: they read plain vectors. */
+/** How to send the protocol's states to the published programs, which read plain vectors. */
 function outletOf({ name, encoder: built }: BuiltProtocol, settings: Settings): Outlet | undefined {
   const own = settings.protocols[name];
   const encoder = own.encoder ?? settings.encoder;
   if (own.kind === "latent-stream" && own.transport === "udp" && own.precision === "f16" && !own.seal && !own.compress)
     return { kind: "frames", space: capabilitiesOf(own.dimensions, false, false) };
-  // Published programs know neither V-Frames around events nor other embedding spaces.
+  // The published programs support neither V-Frames around events nor other embedding spaces.
   if (own.kind === "resonance" && (own.framing !== "protobuf" || own.alignment !== "off")) return undefined;
   if (own.kind !== "resonance" || built === undefined || encoder === undefined) return undefined;
   const { dimensions } = built.encoder;
@@ -160,7 +161,7 @@ function randomOf(chance: Chance, seed: string, { name }: NodeSpec): () => numbe
   return () => uniform(key, drawn++);
 }
 
-/** The protocol of this name; left out: the scenario's first Resonance, else its first. */
+/** Default: the scenario's first Resonance protocol, else its first protocol. */
 function protocolOf(protocols: readonly BuiltProtocol[], name: string | undefined): BuiltProtocol {
   const found =
     name === undefined
@@ -171,7 +172,7 @@ function protocolOf(protocols: readonly BuiltProtocol[], name: string | undefine
   throw wrongInput(`The scenario has no protocol ${name}. Its protocols are ${names.join(", ")}.`);
 }
 
-/** Names in a sentence, no more than can be read. */
+/** Lists at most ten names. */
 function shortened(names: readonly string[]): string {
   const shown = names.slice(0, 10).join(", ");
   return names.length > 10 ? `${shown} and ${names.length - 10} more` : shown;

@@ -1,33 +1,33 @@
-/** The output of a node on real sockets: lines for people, or one JSON document a line. */
+/** Output of `resonance node`: text lines or JSON Lines. */
 import { documentOf, isSymbolic, type Symbols, sayingOf } from "../../sim/base/symbols.ts";
 import { oneLine, quotedText } from "../../sim/base/texts.ts";
 import type { HostObserver } from "../transport/real-host.ts";
 import type { NodeCounts } from "../transport/real-node.ts";
 
-/** Bytes that may wait for a reader that does not read; what is said beyond is left out. */
+/** Output buffered for a stalled reader; further lines are dropped. */
 const WAITING_BYTES_MAX = 16_777_216;
 
-/** Longest description of a neighbour, letters: it may hold the neighbour's own words. Own choice, a few lines. */
+/** Maximum length of a notice, which may quote a neighbour. Our choice: a few lines. */
 const TOLD_LETTERS = 400;
 
-/** A line of `--json`: what happened, and its facts. */
+/** One line of `--json` output. */
 export type NodeEvent = { readonly event: string } & {
   readonly [name: string]: string | number | boolean | null | object | undefined;
 };
 
 export interface NodeReport extends Required<Pick<HostObserver, "published" | "delivered" | "told">> {
-  /** An event for programs; people do not see it. */
+  /** Emits an event in JSON output only. */
   tell(event: NodeEvent): void;
-  /** How it went, at the end. */
+  /** Prints the final counters. */
   ended(counts: NodeCounts): void;
-  /** Lines that nobody read, and that were left out. */
+  /** Lines dropped because the reader stalled. */
   readonly leftOut: number;
 }
 
-/** Where lines go: stdout and stderr, or stand-ins for them. */
+/** stdout, stderr or a test double. */
 export type Sink = Pick<NodeJS.WriteStream, "write" | "writableLength">;
 
-/** Says everything as JSON, one document a line. */
+/** Writes one JSON document per line. */
 export class JsonReport implements NodeReport {
   leftOut = 0;
   readonly #out: Sink;
@@ -67,7 +67,7 @@ export class JsonReport implements NodeReport {
   }
 }
 
-/** Says what was said and heard on stdout, and the rest on stderr. */
+/** Writes publications and deliveries to stdout, and the summary to stderr. */
 export class TextReport implements NodeReport {
   leftOut = 0;
   readonly #out: Sink;
@@ -123,7 +123,7 @@ export class TextReport implements NodeReport {
   }
 }
 
-/** Longest time stamp that a date can show, ms. */
+/** Largest timestamp that `Date` supports. */
 const DATE_MAX_MS = 8.64e15;
 
 function timeOf(timestampMs: number): string {

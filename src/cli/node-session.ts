@@ -1,4 +1,4 @@
-/** A node on real sockets from its opening to its end: who tells it the time, where its peers are, and what it says. */
+/** Life cycle of a node on real sockets: its clock, peers, stdin commands and output. */
 import { createInterface } from "node:readline";
 import { unlessFailing } from "../library/unless-failing.ts";
 import type { Alarm, Clock } from "../transport/clock/clock.ts";
@@ -17,31 +17,31 @@ import type { NodeReport } from "./node-report.ts";
 export interface SessionOptions {
   readonly planned: PlannedNode;
   readonly endpoint: Endpoint;
-  /** `undefined`: they are told on stdin. */
+  /** `undefined`: read from stdin. */
   readonly peers: PeerMap | undefined;
-  /** Where the gateway takes byte streams. */
+  /** Where the gateway accepts byte streams. */
   readonly streams: Endpoint | undefined;
-  /** Whether stdin says what time it is. */
+  /** Whether stdin drives the clock. */
   readonly isStepped: boolean;
   readonly report: NodeReport;
-  /** Says a sentence to people. */
+  /** Prints a status message. */
   readonly say: (sentence: string) => void;
 }
 
-/** Default address at which a gateway takes byte streams: this machine alone, the protocol's own port. */
+/** By default a gateway accepts streams on loopback only, at the protocol's port. */
 const LOOPBACK = { carriage: "tcp", ip: "127.0.0.1" } as const;
 
-/** The clock, and what holds frames back where it is stepped. */
+/** The clock and, if it is stepped, the buffer that delays frames. */
 interface Time {
   readonly clock: Clock;
-  /** The run begins: however long it took to learn of the peers, its duration is before it. */
+  /** Starts the run's duration, which excludes the wait for peers. */
   readonly begin: () => void;
   readonly stepping: Stepping | undefined;
   readonly options: Pick<NodeOptions, "workUs" | "gateway" | "arrived">;
 }
 
 export class NodeSession {
-  /** Settled when it is over: by its duration, by an order, or (rejected, with a Failure) by what went wrong. */
+  /** Resolves when the duration ends or on command; rejects with a Failure on error. */
   readonly ended: Promise<void>;
   readonly #options: SessionOptions;
   readonly #time: Time;
@@ -56,7 +56,7 @@ export class NodeSession {
 
   constructor(options: SessionOptions) {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
-    // It may end before anybody waits for it.
+    // It may reject before it is awaited.
     promise.catch(() => {});
     this.ended = promise;
     this.#options = options;
@@ -65,13 +65,16 @@ export class NodeSession {
     this.#time = options.isStepped ? this.#steppedTime() : wallTime();
   }
 
-  /** Opens the sockets and says where; starts, or waits to be told of its peers. @throws Failure */
+  /**
+   * Opens the sockets and prints their addresses, then starts or waits for peers.
+   * @throws Failure
+   */
   async open(): Promise<void> {
     const { planned, endpoint, peers, streams, isStepped, report, say } = this.#options;
     const { plan } = planned;
     const { streamPort } = plan.protocol;
     const { clock, options } = this.#time;
-    // Nobody reads any more what it says.
+    // Stop when stdout is closed.
     process.stdout.once("error", this.#end);
     this.#node = await opened(() =>
       RealNode.open(plan, {
@@ -100,10 +103,10 @@ export class NodeSession {
     if (peers === undefined || isStepped) this.#takeOrders();
   }
 
-  /** Closes everything, and says how it went. */
+  /** Closes everything and prints the counters. */
   async close(): Promise<void> {
     this.#orders?.close();
-    // Told to end early, it is not to wait for its duration.
+    // An early end must not wait for the timer.
     this.#durationOver?.cancel();
     if (this.#node === undefined) return;
     await this.#node.stop();
@@ -120,7 +123,7 @@ export class NodeSession {
       stepping.arrived(...arrival);
       this.#tellStanding();
     };
-    const begin = () => {}; // it stands at zero until it is stepped
+    const begin = () => {}; // stays at zero until stepped
     return { clock, begin, stepping, options: { workUs: known.workUs, gateway: "none", arrived } };
   }
 
@@ -132,7 +135,7 @@ export class NodeSession {
     this.#options.say(`${this.#options.planned.plan.name} accepts TCP streams at ${at} (--streams).`);
   }
 
-  /** Says once that nothing can be sent, and why. */
+  /** Warns once that the gateway is unreachable. */
   #tellOfSilence(at: string): void {
     if (this.#wasUnanswered) return;
     this.#wasUnanswered = true;
@@ -171,7 +174,7 @@ export class NodeSession {
       }
     });
     this.#orders.on("close", () => {
-      // Who only tells of the peers may go then; who steps the clock may not.
+      // Closing stdin is harmless after the peers are given, unless it drives the clock.
       if (this.#options.isStepped || !this.#isStarted) this.#end();
     });
   }
@@ -188,7 +191,7 @@ export class NodeSession {
     }
   }
 
-  /** How things stand, for whoever steps the clocks. */
+  /** Reports the state to the process that steps the clocks. */
   #tellStanding(): void {
     const { clock, stepping } = this.#time;
     const { framesSent, framesReceived } = this.#node!.counts;
@@ -202,7 +205,7 @@ function wallTime(): Time {
   return { clock, begin: () => clock.begin(), stepping: undefined, options: {} };
 }
 
-/** What the sockets gave. @throws Failure where the address cannot be had */
+/** @throws Failure if the address is unavailable */
 async function opened<T>(open: () => Promise<T>): Promise<T> {
   try {
     return await open();
@@ -216,16 +219,18 @@ function failureOf(error: unknown): Failure {
   return isTold ? wrongInput(error.message) : fault(error);
 }
 
-// Commands to a node on stdin, one JSON document a line: `{"peers": {NAME: ADDRESS}}` once, where no file gave them;
-// `{"stepTo": µs, "framesBefore": n}` where its clock is stepped; `{"end": true}`, or nothing more, to end.
+// Commands on stdin, one JSON document per line: `{"peers": {NAME: ADDRESS}}` once, unless a file gave them; `{"stepTo": µs,
+// "framesBefore": n}` with a stepped clock; `{"end": true}` or end of input to stop.
 
-/** An order, checked. */
 export type NodeOrder =
   | { readonly kind: "peers"; readonly peers: object }
   | { readonly kind: "step"; readonly toUs: number; readonly framesBefore: number }
   | { readonly kind: "end" };
 
-/** The order in a line. @throws Failure */
+/**
+ * Parses one line of stdin.
+ * @throws Failure
+ */
 export function orderIn(line: string): NodeOrder {
   const { peers, stepTo, framesBefore, end }: { readonly [name: string]: unknown } =
     unlessFailing(() => JSON.parse(line)) ?? {};
@@ -241,7 +246,7 @@ function isCount(value: unknown): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
 }
 
-/** Letters of a line that are repeated to its sender. */
+/** Characters of a bad line quoted in the error. */
 const EXCERPT_LETTERS = 60;
 
 function excerpt(line: string): string {

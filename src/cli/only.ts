@@ -1,4 +1,4 @@
-/** `--only`: some of a scenario's protocols. */
+/** `--only`: restricts a scenario to some of its protocols. */
 import { dirname, relative, resolve } from "node:path";
 import { listWords } from "../../reports/protocols/words.ts";
 import { understood } from "../experiment/expect/expected.ts";
@@ -7,14 +7,14 @@ import { readScenario } from "../library/scenario-file.ts";
 import { collectFiles, withFilesAt } from "../scenario/files.ts";
 import { parseScenario } from "../scenario/load.ts";
 
-/** The request with these protocols alone, or what is wrong with their names. A scenario with faults is left as it is: the run tells them. */
+/** Returns the restricted request, or an error message for unknown names. An invalid scenario is left for the run to report. */
 export function withOnly(request: Request, names: readonly string[]): Request | string {
   const read = readScenario(request.file);
   if (!read.ok) return request;
   const { file, set, seed } = request;
   const loaded = parseScenario(read.bytes, { file, set, ...(seed !== undefined && { seed }) });
   if (!loaded.ok) return request;
-  // Changes name files from the working directory.
+  // Paths in `--set` are relative to the working directory.
   const files = collectFiles(loaded.scenario.settings, resolve(dirname(file)));
   const places = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
   const protocols = withFilesAt(loaded.scenario.readable, places).protocols as { readonly [name: string]: unknown };
@@ -27,7 +27,7 @@ export function withOnly(request: Request, names: readonly string[]): Request | 
   return { ...request, set: [...set, `protocols=${JSON.stringify(kept)}`, ...expected] };
 }
 
-/** What is expected of these protocols. */
+/** The expectations that apply to these protocols. */
 function expectedOf(names: readonly string[], texts: readonly string[]): readonly string[] {
   return understood(texts).flatMap(({ text, about, claim }) => {
     if (about === undefined) return [text];

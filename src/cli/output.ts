@@ -1,4 +1,4 @@
-/** `--metric`, `--by`, `--facet` and `--format`: tables and figures, as `report` and `sweep` give them. */
+/** `--metric`, `--by`, `--facet` and `--format`: tables and figures for `report` and `sweep`. */
 import { join } from "node:path";
 import * as Flag from "effect/cli/Flag";
 import * as Effect from "effect/Effect";
@@ -28,12 +28,12 @@ export type Output =
   | { readonly plot: PlotRequest; readonly format: Format }
   | { readonly plot: undefined; readonly format: (typeof TABLE_FORMATS)[number] };
 
-/** Whether a format goes into a file. */
+/** Whether a format is written to a file. */
 export function isFigure(format: Format): format is (typeof FIGURE_FORMATS)[number] {
   return FIGURE_FORMATS.some((one) => one === format);
 }
 
-/** What the flags request; `undefined` where none is given. */
+/** The requested output; `undefined` if no flag is given. */
 export function outputOf(flags: TypedFor<typeof outputFlags>): Effect.Effect<Output | undefined, Failure> {
   const { metric, by, facet, format } = flags;
   if (metric !== undefined) return Effect.succeed({ plot: { metric, by, facets: facet }, format: format ?? "table" });

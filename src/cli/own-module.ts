@@ -1,10 +1,10 @@
-/** A module of the user's own that a command line names. */
+/** Loads a user's module named on the command line. */
 import { resolve } from "node:path";
 import * as Effect from "effect/Effect";
 import { formatProblem, problemAt } from "../scenario/problem.ts";
 import { wrongInput } from "./failure.ts";
 
-/** Runs the module, and gives what it defines. */
+/** Runs the module and returns its definition. */
 export const ownModule = Effect.fnUntraced(function* (file: string) {
   const { loadModule } = yield* Effect.promise(() => import("../library/own-module/load.ts"));
   const own = loadModule(resolve(file));

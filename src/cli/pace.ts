@@ -1,42 +1,44 @@
 /** Estimates the remaining time of a run from its recent pace. */
 
-/** Until then a run has not got going: code is compiled. Own choice. */
+/** No estimate during JIT warm-up. Our choice. */
 const SHORTEST_MS = 3000;
-/** How far apart the paces of the last quarter of the time and of the quarter before may be to be called one. Own choice. */
+/** Maximum ratio between the rates of the last two quarters for the rate to count as steady. Our choice. */
 const STEADY = 1.5;
-/** Steps without which a quarter of the time has no pace of its own. Own choice. */
+/** Minimum samples per quarter. Our choice. */
 const STEPS_MIN = 2;
 /**
- * A pace is extrapolated to at most this multiple of the work over which it was measured. A start-up phase (every client
- * connects, every node aligns) can be slow and steady for minutes, yet cover only 1 % of the simulated time. Own choice.
+ * A rate is extrapolated to at most this multiple of the work over which it was measured. A start-up phase (every client connects, every
+ * node aligns) can be slow and steady for minutes, yet cover only 1 % of the simulated time. Our choice.
  */
 const EXTRAPOLATION_MAX = 10;
 
 /**
- * Runs do not keep one pace: code becomes faster, an alignment may take longer than the rest of its run, and the next
- * protocol costs another amount. What is left is therefore told by the last half of the time only, and only where that half
- * had a pace.
+ * Estimates a run's remaining time. The rate varies (JIT, alignment phases, different protocols), so only the last half of the elapsed time
+ * is used, and only if it was steady.
  */
 export class Pace {
   readonly #startMs: number;
-  /** How much was done at which instant, in the order of time. */
+  /** Progress samples in time order. */
   readonly #instantsMs: number[];
   readonly #done: number[];
 
-  /** @param startMs when the run began, milliseconds of any clock */
+  /** @param startMs start of the run, on any clock */
   constructor(startMs: number) {
     this.#startMs = startMs;
     this.#instantsMs = [startMs];
     this.#done = [0];
   }
 
-  /** Takes note that so much is done by an instant that is no earlier than the last. @param done share of the run, 0 … 1 */
+  /**
+   * Adds a sample; times must not decrease.
+   * @param done fraction of the run, 0 … 1
+   */
   note(nowMs: number, done: number): void {
     this.#instantsMs.push(nowMs);
     this.#done.push(done);
   }
 
-  /** Milliseconds from the last instant to the end of the run; `undefined` where that cannot be told yet. */
+  /** Time remaining after the last sample; `undefined` without a reliable estimate. */
   get leftMs(): number | undefined {
     const nowMs = this.#instantsMs.at(-1)!;
     const done = this.#done.at(-1)!;
@@ -53,14 +55,14 @@ export class Pace {
     return ((1 - done) * 2 * quarterMs) / (earlier + later);
   }
 
-  /** The place of the first note that is no earlier than an instant. */
+  /** Index of the first sample at or after a time. */
   #firstFrom(atMs: number): number {
     let place = this.#instantsMs.length;
     while (place > 0 && this.#instantsMs[place - 1] >= atMs) place--;
     return place;
   }
 
-  /** How much was done by an instant after the beginning, `after` being the first note from there on: it grew evenly. */
+  /** Interpolates progress linearly; `after` is the first sample at or after `atMs`. */
   #doneBy(atMs: number, after: number): number {
     const [fromMs, toMs] = [this.#instantsMs[after - 1], this.#instantsMs[after]];
     const [from, to] = [this.#done[after - 1], this.#done[after]];

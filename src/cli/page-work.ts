@@ -1,4 +1,4 @@
-/** Draws the page of stored results for `resonance report`: a job in, reports out. */
+/** Worker job of `resonance report`: renders the page for stored results. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FolderFiles } from "../experiment/store/layout.ts";
@@ -7,7 +7,7 @@ import { StoreError } from "../experiment/store/store-error.ts";
 import { pageFilesOf } from "../library/page-files.ts";
 import type { PageJob, Tell } from "./port.ts";
 
-/** Does the job: tells the page's files, or why there are none. */
+/** Reports the page's files, or an error. */
 export async function work({ folder, withPng, withLog }: PageJob, tell: Tell<FolderFiles>): Promise<void> {
   let stored: StoredRun;
   try {
@@ -22,7 +22,7 @@ export async function work({ folder, withPng, withLog }: PageJob, tell: Tell<Fol
   tell({ kind: "done", answer: files });
 }
 
-/** The files that the scenario names, as far as the folder has copies. */
+/** The folder's copies of the scenario's input files. */
 function copiesIn(folder: string, { manifest }: StoredRun): FolderFiles {
   const copies = manifest.files.flatMap(({ copy }) => copy ?? []);
   return Object.fromEntries(copies.map((path) => [path, readFileSync(join(folder, path), "utf8")]));

@@ -1,4 +1,4 @@
-/** The thread in which the page of stored results is drawn. */
+/** Worker thread that renders the page for stored results. */
 import { work } from "./page-work.ts";
 import { atWork } from "./tell.ts";
 

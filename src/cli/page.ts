@@ -1,4 +1,4 @@
-/** `resonance page`: a page that simulates, for people without a terminal. */
+/** `resonance page`: writes a standalone page that simulates in a browser. */
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";

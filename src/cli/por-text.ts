@@ -1,4 +1,4 @@
-/** What `resonance por` found, in words. */
+/** Text output of `resonance por`: a headline, sentences and a table. */
 import { count, number, percent } from "../../reports/number.ts";
 import { alignedLines, COLOURED, PLAIN, printable, type TableOptions, wrap } from "../../reports/text.ts";
 import type { ChainFigures, ChainStudy, Mean } from "../library/por/chain-study.ts";
@@ -8,13 +8,13 @@ import type { Range, VectorStudy } from "../library/por/vector-study.ts";
 export interface Answer {
   readonly headline: string;
   readonly sentences: readonly string[];
-  /** The first row has the titles. */
+  /** The first row is the header. */
   readonly table: readonly (readonly string[])[];
 }
 
 const WIDTH = 100;
 
-/** The answer, then its figures. Ends with a newline. */
+/** Formats the answer and its table, ending with a newline. */
 export function answerText({ headline, sentences, table }: Answer, { width = WIDTH, colour = false }: TableOptions) {
   const style = colour ? COLOURED : PLAIN;
   const prose = (text: string) => wrap(printable(text), Math.min(width, WIDTH));
@@ -88,7 +88,7 @@ export function vectorAnswer(study: VectorStudy): Answer {
   };
 }
 
-/** Whether two ranges differ in what is shown of them. */
+/** Whether two ranges are disjoint at the displayed precision. */
 function isApart(one: Range, other: Range): boolean {
   const shownAs = (value: number) => Number(decimals(value));
   return shownAs(one.lowest) > shownAs(other.highest) || shownAs(other.lowest) > shownAs(one.highest);

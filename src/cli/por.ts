@@ -1,4 +1,4 @@
-/** `resonance por`: the published Proof-of-Resonance engine, and what its figures tell. */
+/** `resonance por`: runs the published Proof-of-Resonance engine and interprets its figures. */
 import * as Argument from "effect/cli/Argument";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
@@ -77,13 +77,12 @@ export const por = Command.make("por").pipe(
   Command.withSubcommands([chain, vectors, gain]),
 );
 
-/** What was given of some optional values. */
 function given<Asked extends object>(asked: Asked) {
   const entries = Object.entries(asked).filter(([, value]) => value !== undefined);
   return Object.fromEntries(entries) as { [Name in keyof Asked]?: NonNullable<Asked[Name]> };
 }
 
-/** Prints what was found: a document, or the answer with its figures. */
+/** Prints the study as JSON or as text. */
 const answering = Effect.fnUntraced(function* (
   isJson: boolean,
   work: () => Promise<{ readonly study: object; readonly answer: import("./por-text.ts").Answer }>,

@@ -1,91 +1,87 @@
-/** Jobs and answers between commands and threads, as plain data. */
+/** Jobs and replies exchanged between commands and their worker threads. */
 import type { RunResult } from "../experiment/result.ts";
 import type { FolderFiles } from "../experiment/store/layout.ts";
 import type { ProtocolProfile } from "../experiment/trace/profile.ts";
 import type { Request } from "../library/command.ts";
 
-/** What a run is looked at with. */
+/** Tracing, invariant checks and profiling of a run. */
 export interface Looks {
-  /** Rows that each protocol's trace keeps at most; `undefined`: there is no trace. */
+  /** Row limit of each protocol's trace; `undefined`: no trace. */
   readonly traceRows: number | undefined;
-  /** µs of the run from which on it keeps any; left out: from the begin on. */
+  /** Simulation time at which tracing starts. Default: 0. */
   readonly traceFromUs?: number | undefined;
-  /** Whether protocols are watched for what must hold in every run; left out: no. */
+  /** Whether to check invariants. Default: false. */
   readonly isChecked?: boolean;
   readonly isProfiled: boolean;
 }
 
-/** A scenario to be run, and whether more than the result is wanted. */
+/** A scenario to run, with output options. */
 export interface RunJob {
   readonly kind: "run";
   readonly request: Request;
-  /** Whether the request's file is a checkpoint from which the run goes on, rather than a scenario. */
+  /** Whether the request's file is a checkpoint rather than a scenario. */
   readonly isResumed: boolean;
-  /** Of a run from a checkpoint: whether it begins afresh, rather than by what the checkpoint says of the time before. */
+  /** When resuming: start from time 0 instead of the checkpoint's state. */
   readonly isFresh: boolean;
-  /** Where to leave a checkpoint, µs of the run; `undefined`: nowhere. */
+  /** Simulation time at which to save a checkpoint, if any. */
   readonly saveAtUs: number | undefined;
-  /** The folder in which the run is to be kept; `undefined`: nowhere. */
+  /** The result folder, if any. */
   readonly keptIn: string | undefined;
-  /** Whether the files that the scenario names travel with the page. */
+  /** Whether to embed the scenario's input files in the page. */
   readonly withLog?: boolean;
-  /** Whether the same is also run with common faults: what happens if something breaks? */
+  /** Whether to repeat the run with common faults injected. */
   readonly withFaults?: boolean;
   readonly looks: Looks;
 }
 
-/** Stored results, of which the page is to be drawn again. */
+/** Stored results whose page is to be rendered again. */
 export interface PageJob {
   readonly kind: "page";
   readonly folder: string;
-  /** Whether every chart is wanted as PNG as well. */
+  /** Whether to write every chart as PNG too. */
   readonly withPng: boolean;
-  /** Whether the files that the scenario names travel with the page. */
+  /** Whether to embed the scenario's input files in the page. */
   readonly withLog: boolean;
 }
 
-/** What a run gives. */
 export interface Outcome {
   readonly result: RunResult;
-  /** Parts of the scenario that a single run leaves aside. */
+  /** Scenario sections that a single run ignores. */
   readonly ignored: readonly string[];
-  /** Sentences about settings that come from a checkpoint. */
+  /** Notes on settings taken from a checkpoint. */
   readonly notes: readonly string[];
-  /** Of each protocol, where it was asked for. */
+  /** One per protocol, if requested. */
   readonly profiles: readonly ProtocolProfile[];
-  /** Sentences about what its traces do not hold. */
+  /** Notes on truncated traces. */
   readonly traceNotes: readonly string[];
-  /** Where it is to be kept. */
+  /** Only with a result folder. */
   readonly kept: KeptFiles | undefined;
 }
 
-/** Everything that the folder of a run holds, or what went wrong as it was made. */
+/** The files of a run's folder, or the error that prevented them. */
 export type KeptFiles = { readonly files: FolderFiles } | { readonly fault: string };
 
-/**
- * How far a job is. A world is built first, of so many nodes where that is known; runs tell their share; drawing takes a
- * second, whatever the run.
- */
+/** Progress of a job: building the network (with its size, if known), simulating, or rendering, which takes about a second. */
 export type Stage =
   | { readonly name: "building"; readonly nodes: number | undefined }
   | { readonly name: "simulating"; readonly done: number; readonly protocol?: ProtocolProgress }
   | { readonly name: "drawing" };
 
-/** The protocol that is being simulated. */
+/** The protocol being simulated. */
 export interface ProtocolProgress {
   readonly name: string;
-  /** Share of its own run, 0 … 1. */
+  /** Fraction of its own run, 0 … 1. */
   readonly done: number;
   readonly isLast: boolean;
 }
 
-/** What a thread says; `Answer` is what its job was to give. */
+/** A message from a worker; `Answer` is the job's result type. */
 export type Report<Answer> =
   | { readonly kind: "progress"; readonly stage: Stage }
   | { readonly kind: "rejected"; readonly sentences: readonly string[] }
-  /** A run did not come to what it came to before. */
+  /** A repeated run gave a different result. */
   | { readonly kind: "drifted"; readonly sentences: readonly string[] }
   | { readonly kind: "done"; readonly answer: Answer };
 
-/** Takes what a thread says. */
+/** Sends a message from a worker. */
 export type Tell<Answer> = (report: Report<Answer>) => void;

@@ -4,7 +4,7 @@ import { type Failure, wrongInput } from "./failure.ts";
 import type { Looks } from "./port.ts";
 import { optional, switchFlag, type TypedFor, textFlag } from "./scenario-options.ts";
 
-/** Rows of a trace: a hundred megabytes while a run goes on, and some five on the disk. */
+/** Default trace limit: about 100 MB in memory and 5 MB on disk. */
 const TRACE_ROWS = 1_000_000;
 /** More would not fit into the memory of common machines. */
 const TRACE_ROWS_MAX = 20_000_000;
@@ -25,7 +25,7 @@ export const lookFlags = {
 
 type LookOptions = Omit<TypedFor<typeof lookFlags>, "traceFrom"> & { readonly out: string | undefined };
 
-/** What is to be looked at, or what is wrong with the flags. */
+/** Validates the flags for tracing, profiling and invariant checks. */
 export function looksOf({ trace, traceLimit, check, profile, out }: LookOptions): Looks | Failure {
   const rows = traceLimit ?? TRACE_ROWS;
   if (traceLimit !== undefined && !trace) return wrongInput("--trace-limit needs --trace.");

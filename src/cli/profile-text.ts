@@ -1,4 +1,4 @@
-/** Where a run's time went, for people. */
+/** Formats the output of `--profile`. */
 import { count, duration, number, percent } from "../../reports/number.ts";
 import { alignedLines } from "../../reports/text.ts";
 import type { ProtocolProfile } from "../experiment/trace/profile.ts";
@@ -8,7 +8,7 @@ const NS_PER_S = 1e9;
 const US_PER_S = 1e6;
 const BYTES_PER_MB = 1e6;
 
-/** A profile of each protocol, and the most memory that the whole program has used so far. */
+/** Each protocol's profile, and the process's peak memory. */
 export function profileText(profiles: readonly ProtocolProfile[], peakBytes: number): string {
   const memory = `Peak memory of the program: ${count(peakBytes / BYTES_PER_MB)} MB.`;
   return [...profiles.map(protocolText), memory].join("\n");
@@ -38,7 +38,7 @@ function protocolText({ protocol, wallNs, simulatedUs, kinds, shares }: Protocol
   ].join("\n");
 }
 
-/** Names to the left, numbers to the right. */
+/** Names are left-aligned, numbers right-aligned. */
 function table(rows: readonly (readonly string[])[]): string[] {
   return alignedLines(rows, (column) => column > 0).map((line) => `  ${line}`);
 }

@@ -1,19 +1,22 @@
-/** How far work is: on a terminal one line that replaces itself, elsewhere a line now and then. */
+/** Progress display with time estimates: a self-replacing line on a terminal, occasional lines elsewhere. */
 import { count } from "../../reports/number.ts";
 import { Pace } from "./pace.ts";
 import type { Stage } from "./port.ts";
 
 const CLEAR_LINE = "\r\u001b[K";
-/** Enough to look alive, too little to cost anything. */
+/** Frequent enough to look live, at negligible cost. */
 const SHORTEST_INTERVAL_MS = 100;
-/** Between lines in a log: a short run writes none. */
+/** Interval of log lines; a short run writes none. */
 const LINE_INTERVAL_MS = 30_000;
-/** To build a world of so many nodes takes long enough (some ten seconds by radio) that a log says so. Own choice. */
+/** Networks this large take long enough to build (about 10 s with radios) to deserve a log line. Our choice. */
 const MANY_NODES = 50_000;
 
 type Stream = Pick<NodeJS.WriteStream, "isTTY" | "write">;
 
-/** Where work says how far it is. @param now milliseconds of any clock */
+/**
+ * Creates a rate-limited status line.
+ * @param now any clock, in ms
+ */
 export function progressLine(stream: Stream = process.stderr, now = () => performance.now()) {
   const { isTTY } = stream;
   let shownMs = isTTY ? Number.NEGATIVE_INFINITY : now();
@@ -22,9 +25,9 @@ export function progressLine(stream: Stream = process.stderr, now = () => perfor
     shownMs = now();
     if (isTTY) stream.write(`${CLEAR_LINE}${text}`);
   };
-  /** Writes a sentence that stays. */
+  /** Writes a permanent line. */
   const say = (sentence: string): void => void stream.write(`${isTTY ? CLEAR_LINE : ""}${sentence}\n`);
-  /** Replaces the line, or writes one to the log, unless the last one is too recent. */
+  /** Updates the line or logs one, unless the last update was too recent. */
   const atTimes = (text: () => string): void => {
     if (now() - shownMs < (isTTY ? SHORTEST_INTERVAL_MS : LINE_INTERVAL_MS)) return;
     shownMs = now();
@@ -38,7 +41,10 @@ export interface Progress {
   clear(): void;
 }
 
-/** Progress for the stream. @param now milliseconds of any clock */
+/**
+ * Creates a display of job stages on a stream.
+ * @param now any clock, in ms
+ */
 export function progressOn(stream: Stream, now: () => number): Progress {
   const line = progressLine(stream, now);
   let pace = new Pace(now());
@@ -56,7 +62,10 @@ export function progressOn(stream: Stream, now: () => number): Progress {
   return { show, clear: line.clear };
 }
 
-/** "42 %, about 7 s left". @param leftMs remaining time, if known: of the current protocol, if the stage names one */
+/**
+ * "42 %, about 7 s left".
+ * @param leftMs remaining time, if known: of the current protocol, if the stage names one
+ */
 export function stageText(stage: Stage, leftMs?: number): string {
   if (stage.name === "building")
     return stage.nodes === undefined ? "building the network" : `building a network of ${count(stage.nodes)} nodes`;

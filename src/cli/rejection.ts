@@ -1,11 +1,14 @@
-/** Errors of a thread whose run cannot be opened or simulated. */
+/** Converts errors from opening or simulating a run into worker messages. */
 import { CheckpointError } from "../experiment/checkpoint/checkpoint.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
 import { type OpenedRun, RunError } from "../library/opened-run.ts";
 import { sentencesOf, setupProblem } from "../library/scenario-file.ts";
 import type { Report } from "./port.ts";
 
-/** Errors that are nobody's input are thrown on. @param run as far as it was opened */
+/**
+ * Converts an input error; other errors are rethrown.
+ * @param run the run, if it was opened
+ */
 export function rejectionOf(error: unknown, run: OpenedRun | undefined): Report<never> {
   if (error instanceof RunError) return { kind: "rejected", sentences: error.sentences };
   if (error instanceof StoreError) return { kind: "rejected", sentences: [error.message] };

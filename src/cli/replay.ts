@@ -33,7 +33,7 @@ export const replay = Command.make(
   }),
 ).pipe(Command.withDescription("Repeat a run, and print or verify its digests"));
 
-/** A line for each protocol. */
+/** Formats the digests, one line per protocol. */
 export function replayText({ untilUs, digests, expected }: Replayed): string {
   const width = Math.max(0, ...Object.keys(digests).map((name) => name.length));
   const lines = Object.entries(digests).map(([protocol, digest]) => {
@@ -57,7 +57,7 @@ function driftSentences(run: string, { storedBy, changes }: Replayed, wrong: rea
   return [what, version, ...(changes.length === 0 ? [] : [settings, "What has changed since:", ...changes.map(item)])];
 }
 
-/** What there is to say of a run by another version that came to the same, or was not compared. */
+/** Notes on a run from another version that matched or was not compared. */
 function agreementSentences(run: string, { storedBy, expected, changes }: Replayed): readonly string[] {
   const version = storedBy === undefined ? undefined : versionSentence(run, storedBy);
   if (version === undefined) return [];

@@ -1,4 +1,4 @@
-/** `resonance report`: the page, a table or a figure, from stored results. */
+/** `resonance report`: renders the page, a table or a figure from stored results. */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -32,7 +32,7 @@ export const report = Command.make(
     const { storedStudy, RESULTS_FILE } = yield* Effect.promise(() => import("../library/sweep/sweep.ts"));
     if (existsSync(join(folder, RESULTS_FILE))) {
       const study = yield* attempt(() => storedStudy(folder));
-      // The page of an interim answer tells more than one without any result.
+      // Keep an interim page rather than replacing it with an empty one.
       const hasResults = study.arms.some(({ worlds }) => worlds.some((world) => world !== undefined));
       if (hasResults || !existsSync(join(folder, REPORT_FILE))) {
         const told = yield* judged(folder, study);
@@ -51,7 +51,7 @@ export const report = Command.make(
   Command.withDescription("Rebuild the page from the results in a folder, or make a table or figure of any metric"),
 );
 
-/** Where the logs of a sweep still are; its folder has no copies. */
+/** Finds a sweep's original logs; its folder has no copies. */
 const placeOfLogs = Effect.fnUntraced(function* (folder: string, study: Study) {
   const { scenarioWithLogs } = yield* Effect.promise(() => import("../library/sweep/study-logs.ts"));
   const place = yield* attempt(() => scenarioWithLogs(folder, study));
@@ -70,16 +70,19 @@ const shown = Effect.fnUntraced(function* (folder: string, open: boolean) {
   if (open && !(yield* openFile(page))) yield* complain(`No browser could be started; open ${page} in yours.`);
 });
 
-/** Some openers stay for as long as the browser does: after this time without a failure, it has worked. */
+/** Some openers run as long as the browser does, so no failure within this time means success. */
 const PATIENCE_MS = 3000;
 
-/** Each platform's command for "open this file with what it is for"; elsewhere that of freedesktop.org. */
+/** Each platform's file opener; the default is freedesktop.org's. */
 const OPENERS: { readonly [platform: string]: readonly [command: string, ...args: string[]] } = {
   darwin: ["open"],
-  win32: ["cmd", "/c", "start", ""], // the empty word is the window's title: start takes the first quoted word for it
+  win32: ["cmd", "/c", "start", ""], // the empty argument is the window title, which start takes from the first quoted word
 };
 
-/** Opens a file in the program for it. @returns whether that seems to have worked */
+/**
+ * Opens a file in its default application.
+ * @returns whether that seems to have worked
+ */
 function openFile(path: string): Effect.Effect<boolean> {
   const [command, ...args] = OPENERS[process.platform] ?? ["xdg-open"];
   return Effect.callback<boolean>((resume) => {

@@ -1,4 +1,4 @@
-/** Repeats runs for `resonance replay` and `diff`: a job in, reports out. */
+/** Worker jobs of `resonance replay`, `diff` and `explain`, which repeat runs. */
 import type { Built } from "../experiment/build/build.ts";
 import { checkInstant } from "../experiment/checkpoint/forked.ts";
 import { replay } from "../experiment/checkpoint/replay.ts";
@@ -24,14 +24,14 @@ import type {
   RerunJob,
 } from "./rerun.ts";
 
-/** A run that could be opened, and the world that it makes. */
+/** An opened and built run. */
 interface Ready {
   readonly path: string;
   readonly run: OpenedRun;
   readonly built: Built;
 }
 
-/** A run that could not be made ready, with what was wrong. */
+/** Wraps an error from opening or building a run. */
 class Unready extends Error {
   readonly run: OpenedRun | undefined;
   constructor(cause: unknown, run: OpenedRun | undefined) {
@@ -40,7 +40,6 @@ class Unready extends Error {
   }
 }
 
-/** Tells how far a job is. */
 type OnStage = (stage: Stage) => void;
 
 function ready(
@@ -62,7 +61,7 @@ function ready(
   }
 }
 
-/** Does steps to their end, telling how far they are of the whole. */
+/** Runs a generator to its end, scaling its progress to the range `from` … `to`. */
 function done<T>(steps: Generator<number, T>, from: number, to: number, onStage: OnStage): T {
   onStage({ name: "simulating", done: from });
   return toTheEnd(steps, (share) => onStage({ name: "simulating", done: from + (to - from) * share }));
@@ -86,7 +85,7 @@ function replayed({ run: path, untilUs: asked, isVerified }: ReplayJob, onStage:
   return { untilUs, digests, expected, storedBy, changes: [], damages: [] };
 }
 
-/** What a run stored of an instant: of its end, and of its checkpoint. */
+/** Digests are stored only for a run's end and its checkpoint. */
 function storedAt(path: string, { manifest, checkpoint }: OpenedRun, atUs: number, durationUs: number): Digests {
   if (manifest !== undefined && atUs === durationUs) return manifest.digests;
   if (checkpoint !== undefined && atUs === checkpoint.atUs) return checkpoint.digests;
@@ -123,7 +122,7 @@ function diffed({ runs, set, protocol, context, fromUs }: DiffJob, onStage: OnSt
   return { runs, storedBy, changes, drifts, only, comparisons };
 }
 
-/** The protocols of a stored run that this version does not bring to their stored digests. */
+/** Protocols whose stored digests this version does not reproduce. */
 function driftsOf({ path, run }: Ready, comparisons: Diffed["comparisons"], side: number): Drift[] {
   const { manifest } = run;
   if (manifest === undefined) return [];
@@ -157,7 +156,7 @@ function answerTo(job: RerunJob, onStage: OnStage): Replayed | Diffed | Explaine
   return job.kind === "replay" ? replayed(job, onStage) : diffed(job, onStage);
 }
 
-/** Does the job: tells what the runs come to, or why they do not run. */
+/** Reports the job's result, or an error. */
 export async function work(job: RerunJob, tell: Tell<Replayed | Diffed | ExplainedRun>): Promise<void> {
   const onStage: OnStage = (stage) => tell({ kind: "progress", stage });
   try {

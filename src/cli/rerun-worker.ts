@@ -1,4 +1,4 @@
-/** The thread in which runs are repeated. */
+/** Worker thread that repeats runs. */
 import { work } from "./rerun-work.ts";
 import { atWork } from "./tell.ts";
 

@@ -2,51 +2,50 @@
 import type { Comparison, Pair } from "../experiment/diff/compare.ts";
 import type { Explained, Question } from "../experiment/explain/explain.ts";
 
-/** Protocol → digest. */
+/** Digests by protocol. */
 export interface Digests {
   readonly [protocol: string]: string;
 }
 
-/** A run to be done again. */
+/** A run to repeat. */
 export interface ReplayJob {
   readonly kind: "replay";
   /** A scenario file, a result folder or a checkpoint. */
   readonly run: string;
-  /** µs of the run; `undefined`: to its end. */
+  /** Simulation time at which to stop; `undefined`: the end. */
   readonly untilUs: number | undefined;
-  /** Whether to compare with what it came to before: as stored, or (of a scenario file) when run once more. */
+  /** Whether to compare with the stored digests or, for a scenario file, with a second run. */
   readonly isVerified: boolean;
 }
 
-/** What a run came to. */
 export interface Replayed {
   readonly untilUs: number;
   readonly digests: Digests;
-  /** What it should have come to, where that was asked for. */
+  /** The reference digests, when verifying. */
   readonly expected: Digests | undefined;
-  /** The version that stored it; `undefined` of a scenario file. */
+  /** The version that stored the run; `undefined` for a scenario file. */
   readonly storedBy: string | undefined;
-  /** What has changed in results since that version, a sentence each. */
+  /** Result-affecting changes since that version. */
   readonly changes: readonly string[];
-  /** Where it is verified: what is wrong with files of its folder that it does not take to run it again, a sentence each. */
+  /** When verifying: problems with files in the folder that the replay does not need. */
   readonly damages: readonly string[];
 }
 
-/** Two runs to be compared. */
+/** Two runs to compare. */
 export interface DiffJob {
   readonly kind: "diff";
   /** Scenario files, result folders or checkpoints. */
   readonly runs: Pair<string>;
-  /** Changes to the settings of each: "path=value". */
+  /** Overrides for each: "path=value". */
   readonly set: Pair<readonly string[]>;
-  /** `undefined`: all that both have. */
+  /** `undefined`: all protocols in common. */
   readonly protocol: string | undefined;
   readonly context: number;
-  /** µs of the run before which nothing is compared; `undefined`: all is. */
+  /** Simulation time at which the comparison starts; `undefined`: 0. */
   readonly fromUs?: number | undefined;
 }
 
-/** A protocol of one of the runs that does not come to its stored digest any more. */
+/** A protocol that no longer reproduces its stored digest. */
 export interface Drift {
   readonly run: string;
   readonly protocol: string;
@@ -56,39 +55,37 @@ export interface Drift {
   readonly storedBy: string;
 }
 
-/** How two runs compare. */
 export interface Diffed {
   readonly runs: Pair<string>;
-  /** The versions that stored them; `null` of scenario files. */
+  /** The versions that stored them; `null` for scenario files. */
   readonly storedBy: Pair<string | null>;
-  /** What has changed in results since the older of these versions, a sentence each. */
+  /** Result-affecting changes since the older version. */
   readonly changes: readonly string[];
   readonly drifts: readonly Drift[];
-  /** Names of protocols that only one of them has. */
+  /** Protocols present in only one run. */
   readonly only: Pair<readonly string[]>;
   readonly comparisons: readonly (Comparison & { readonly protocol: string })[];
 }
 
-/** A run of which something is to be explained. */
+/** A run to explain. */
 export interface ExplainJob {
   readonly kind: "explain";
   /** A scenario file, a result folder or a checkpoint. */
   readonly run: string;
-  /** Changes to its settings: "path=value". */
+  /** Overrides: "path=value". */
   readonly set: readonly string[];
-  /** `undefined`: all that it has. */
+  /** `undefined`: all protocols. */
   readonly protocol: string | undefined;
   readonly question: Question;
 }
 
-/** What is to be said of a run. */
 export interface ExplainedRun {
   readonly protocols: readonly Explained[];
-  /** Of the nodes, by their numbers. */
+  /** Node names by index. */
   readonly names: readonly string[];
-  /** The version that stored it; `null` of a scenario file. */
+  /** The version that stored the run; `null` for a scenario file. */
   readonly storedBy: string | null;
-  /** Protocols that do not come to their stored digests, so that this is not quite the run that was stored. */
+  /** Protocols that did not reproduce their stored digests. */
   readonly drifted: readonly string[];
 }
 
@@ -99,7 +96,7 @@ export type RerunAnswer<Job extends RerunJob> = Job extends ReplayJob
     ? Diffed
     : ExplainedRun;
 
-/** Whether two sets of digests are the same. */
+/** The protocols whose digests differ. */
 export function differing(expected: Digests, found: Digests): readonly string[] {
   const protocols = new Set([...Object.keys(expected), ...Object.keys(found)]);
   return [...protocols].filter((protocol) => expected[protocol] !== found[protocol]);

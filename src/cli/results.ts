@@ -1,4 +1,4 @@
-/** `resonance results`: every result of a sweep, for other programs. */
+/** `resonance results`: exports every result of a sweep as CSV, JSON or Parquet. */
 import { extname, resolve } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
@@ -47,7 +47,6 @@ function repeatsNote(rows: number): string {
   return `Repeated rows: ${rows}. A simulation is listed in every cell that it applies to, so standard errors over these rows are too small. Use --distinct, or the column "simulation".`;
 }
 
-/** Writes a file, whole or not at all. */
 function written(file: string, pieces: Iterable<string | Uint8Array>): Effect.Effect<void, Failure> {
   return attempt(async (signal) => {
     const { writeWhole } = await import("../library/whole-file.ts");

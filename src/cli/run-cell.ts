@@ -25,7 +25,10 @@ const REMEDY = "Repeat the run with the version that wrote the folder, or run th
 const SAME_CODE =
   "The simulation code, settings and input files are the same, so the run is not deterministic. Check your own modules and the native back end; if you use neither, please report it.";
 
-/** Opens the selected run. @throws {SweepStoreError | ScenarioError} */
+/**
+ * Opens the selected run.
+ * @throws {SweepStoreError | ScenarioError}
+ */
 export async function openCell({ file, cell, seed, set, backend }: CellOptions): Promise<RepeatedCell> {
   const { request, digests, code } = await readCell(file, cell, seed);
   const isSameCode = code === (await codeIdentity());

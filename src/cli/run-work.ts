@@ -1,4 +1,4 @@
-/** Simulates a scenario for `resonance run` and `resume`: a job in, reports out. */
+/** Worker job of `resonance run` and `resume`: simulates a scenario. */
 import { count } from "../../reports/number.ts";
 import { Instruments, type TraceFile } from "../experiment/trace/instruments.ts";
 import { brokenRun } from "../library/broken-run.ts";
@@ -15,7 +15,6 @@ import { rejectionOf } from "./rejection.ts";
 
 const NS_PER_MS = 1e6;
 
-/** Runs to the end, telling how far it is. */
 function runTold(run: OpenedRun, options: SimulationOptions, tell: Tell<Outcome>): Simulated {
   const { nodes, protocols } = run.parts[0].opened.scenario.settings;
   tell({ kind: "progress", stage: { name: "building", nodes: nodes.count } });
@@ -30,10 +29,10 @@ function runTold(run: OpenedRun, options: SimulationOptions, tell: Tell<Outcome>
   });
 }
 
-/** Does the job: tells an outcome, or why there is none. */
+/** Reports the run's outcome, or an error. */
 export async function work(job: RunJob, tell: Tell<Outcome>): Promise<void> {
   const { request, isResumed, isFresh, saveAtUs, keptIn, withLog = false, looks } = job;
-  // Before the run begins: when a long one ends, the program on the disk may be another one, or gone.
+  // Load before simulating: by the end of a long run the program on disk may have changed or gone.
   const keeping = keptIn !== undefined ? await keepingLoaded(keptIn, { withLog }, tell) : undefined;
   const instruments = await instrumentsFor(looks);
   let run: OpenedRun | undefined;
@@ -60,7 +59,7 @@ export async function work(job: RunJob, tell: Tell<Outcome>): Promise<void> {
   tell({ kind: "done", answer: outcome });
 }
 
-/** How the log that the run's sensors read was understood, in a sentence: a misread shows there at once. */
+/** Summarises how the sensor log was parsed, so that a misreading shows at once. */
 function readingsOf({ parts }: OpenedRun): readonly string[] {
   const { scenario, text } = parts[0].opened;
   const facts = csvFacts(scenario, text);
@@ -71,7 +70,7 @@ function readingsOf({ parts }: OpenedRun): readonly string[] {
   ];
 }
 
-/** What makes the files of a run's folder: a function that never throws, since what was computed is to be shown in any case. */
+/** The returned function never throws, so that the results are shown in any case. */
 async function keepingLoaded(folder: string, options: PageOptions, tell: Tell<Outcome>) {
   const { keptRun } = await import("../library/kept-run.ts");
   const { runFilesOf } = await import("../library/run-files.ts");
@@ -87,7 +86,7 @@ async function keepingLoaded(folder: string, options: PageOptions, tell: Tell<Ou
   };
 }
 
-/** What the run is looked at with. What writes traces is loaded only where it is needed. */
+/** Loads the trace writer only if needed. */
 async function instrumentsFor({ traceRows, traceFromUs, isProfiled }: Looks): Promise<Instruments> {
   const clockNs = isProfiled ? () => performance.now() * NS_PER_MS : undefined;
   if (traceRows === undefined) return new Instruments({ clockNs });
@@ -97,7 +96,7 @@ async function instrumentsFor({ traceRows, traceFromUs, isProfiled }: Looks): Pr
 
 const US_PER_S = 1e6;
 
-/** A sentence for each trace that does not reach to the end of its run. */
+/** A note for each truncated trace. */
 function traceNotes(traces: readonly TraceFile[]): readonly string[] {
   return traces.flatMap(({ protocol, rows, stoppedUs }) => {
     if (stoppedUs === undefined) return [];

@@ -1,4 +1,4 @@
-/** The thread in which a scenario is simulated. */
+/** Worker thread that simulates a scenario. */
 import { work } from "./run-work.ts";
 import { atWork } from "./tell.ts";
 

@@ -1,4 +1,4 @@
-/** `resonance run`: one scenario, every protocol in it, one world. */
+/** `resonance run` and `resume`: simulate every protocol of a scenario with one seed. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as Command from "effect/cli/Command";
@@ -97,7 +97,7 @@ interface Asked extends TypedFor<typeof changes & typeof outputs & typeof lookFl
 
 type How = Pick<RunJob, "isResumed" | "isFresh" | "looks">;
 
-/** Runs with a trace and a profile, where these are wanted. */
+/** Adds the requested tracing, profiling and checks. */
 const lookedAt = Effect.fnUntraced(function* (options: Asked, how: Omit<How, "looks">) {
   if (options.traceFrom !== undefined && !options.trace) return yield* wrongInput("--trace-from needs --trace.");
   const looks = looksOf(options);
@@ -132,7 +132,7 @@ function repeatedCell(asked: Asked): Effect.Effect<RepeatedCell | undefined, Fai
   return attempt(async () => (await import("./run-cell.ts")).openCell(asked));
 }
 
-/** The scenario with what was changed of it. */
+/** Applies `--set`, `--seed` and `--only`. */
 const requestOf = Effect.fnUntraced(function* (asked: Asked) {
   const { file, seed, only } = asked;
   const request: Request = { file, set: yield* changesOf(asked), seed };
@@ -154,14 +154,14 @@ const runOnly = Effect.fnUntraced(function* (job: Omit<RunJob, "keptIn">, form: 
   yield* foundRight(job, outcome, repeated);
 });
 
-/** Runs with a result folder: reserved before the run begins, complete or not there at all. */
+/** The folder is reserved before the run, and ends up complete or absent. */
 function runInto(folder: string, job: Omit<RunJob, "keptIn">, form: Form, repeated?: RepeatedCell) {
   return Effect.acquireUseRelease(
     reserved(folder),
     Effect.fnUntraced(function* (draft) {
       const { show, tellLooks } = yield* Effect.promise(() => tellersFor(job, form));
       const outcome = yield* simulated({ ...job, keptIn: draft.target }, repeated);
-      // What was computed is shown also where the disk is full: a run may have taken an hour.
+      // Print the results even if the disk is full: the run may have taken an hour.
       yield* publishedIn(draft, outcome.kept!).pipe(Effect.tapError(() => show(outcome)));
       const where = `The results are in ${folder}; the page is ${join(folder, REPORT_FILE)}.`;
       yield* show(outcome).pipe(Effect.ensuring(complain(...outcome.traceNotes, where)));
@@ -172,7 +172,7 @@ function runInto(folder: string, job: Omit<RunJob, "keptIn">, form: Form, repeat
   );
 }
 
-/** Fails where something is not as the scenario expects, or not as it must be in every run. */
+/** Fails on a digest mismatch, an invariant violation or an unmet expectation. */
 function foundRight(
   { request, isResumed }: Omit<RunJob, "keptIn">,
   { result }: Outcome,
@@ -183,7 +183,7 @@ function foundRight(
   return verified.pipe(Effect.andThen(asItMust(result, request, isResumed)), Effect.andThen(expected));
 }
 
-/** The outcome of a run, progress shown on the way. */
+/** Runs the job in a worker, showing progress. */
 const simulated = Effect.fnUntraced(function* (job: RunJob, repeated?: RepeatedCell) {
   const { runInThread } = yield* Effect.promise(() => import("./thread.ts"));
   const outcome = yield* runInThread(job);
@@ -198,7 +198,7 @@ function publishedIn(draft: Draft, kept: KeptFiles): Effect.Effect<void, Failure
   return "files" in kept ? published(draft, kept.files) : Effect.fail(fault(kept.fault));
 }
 
-/** What tells of a run, loaded before it begins: when a long one ends, the program on the disk may be another one, or gone. */
+/** Loaded before simulating: by the end of a long run the program on disk may have changed or gone. */
 async function tellersFor({ looks }: Pick<RunJob, "looks">, form: Form) {
   const { profileText } = looks.isProfiled ? await import("./profile-text.ts") : {};
   return {
@@ -210,7 +210,6 @@ async function tellersFor({ looks }: Pick<RunJob, "looks">, form: Form) {
   };
 }
 
-/** What prints results. */
 async function showerOf(form: Form) {
   if (form === "json") {
     const { jsonDocument } = await import("../experiment/store/result-json.ts");

@@ -1,4 +1,4 @@
-/** Kinds of arguments, and those that several commands share. */
+/** Constructors for flags and arguments, and the flags that several commands share. */
 import * as Argument from "effect/cli/Argument";
 import type { Command } from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
@@ -8,30 +8,30 @@ import { BACKENDS, type Backend } from "../../models/encoder/text/backend.ts";
 import type { SourceKind } from "./backend.ts";
 import { attempt, type Failure, wrongInput } from "./failure.ts";
 
-/** What was typed for some flags and arguments. */
+/** The parsed values of a set of flags and arguments. */
 export type TypedFor<Flags extends Command.Config> = Command.Config.Infer<Flags>;
 
-/** A word that the command needs. */
+/** A required positional argument. */
 export function argument(name: string, description: string) {
   return Argument.String(name).pipe(Argument.withDescription(description));
 }
 
-/** A flag that may be left out, and is `undefined` then. */
+/** Makes a flag optional; its value is then `undefined`. */
 export function optional<A>(flag: Flag.Flag<A>, description: string): Flag.Flag<A | undefined> {
   return flag.pipe(Flag.withDescription(description), Flag.optional, Flag.map(Option.getOrUndefined));
 }
 
-/** An optional flag with a text, which the help calls `metavar`. */
+/** An optional string flag, shown as `metavar` in the help. */
 export function textFlag(name: string, metavar: string, description: string) {
   return optional(Flag.String(name).pipe(Flag.withMetavar(metavar)), description);
 }
 
-/** A flag with a text that may be given several times. */
+/** A repeatable string flag. */
 export function listFlag(name: string, metavar: string, description: string) {
   return Flag.String(name).pipe(Flag.withMetavar(metavar), Flag.withDescription(description), Flag.atLeast(0));
 }
 
-/** A flag that is off unless it is given. */
+/** A boolean flag, false by default. */
 export function switchFlag(name: string, description: string) {
   return Flag.Boolean(name).pipe(Flag.withDescription(description), Flag.withDefault(false));
 }
@@ -49,7 +49,7 @@ export const backend = optional(
   "Back end of neural encoders: wasm (default; bit-identical on every machine) or native (faster; needs @tensorflow/tfjs-node)",
 );
 
-/** The `--set` texts, followed by those that `--backend` stands for. */
+/** The `--set` overrides, followed by those that `--backend` implies. */
 export function changesOf(
   {
     file,
@@ -71,7 +71,10 @@ export const withLog = switchFlag(
 
 export const seed = textFlag("seed", "seed", "Use this seed instead of the scenario's");
 
-/** The time that a flag says, µs; `undefined` where it is not given. @param flag what messages call it */
+/**
+ * Parses a time flag into µs; `undefined` if it is not given.
+ * @param flag its name in error messages
+ */
 export function timeOf(flag: string, text: string | undefined): Effect.Effect<number | undefined, Failure> {
   if (text === undefined) return Effect.succeed(undefined);
   return Effect.flatMap(

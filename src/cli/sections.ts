@@ -1,4 +1,4 @@
-/** Everything that `resonance list` shows: the catalogues, and the sections of a scenario that have no kinds. */
+/** The contents of `resonance list`: model catalogues, and scenario sections without kinds. */
 import type { Board } from "../../models/board/board.ts";
 import type { Group, Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
 import { struck } from "../scenario/describe-struck.ts";
@@ -12,7 +12,7 @@ import type { Catalogue, CatalogueEntry, CatalogueName } from "./catalogue.ts";
 
 const { settings } = scenarioDescription;
 
-/** The settings that stand at the top of a file, by themselves. */
+/** The scalar settings at the top level of a scenario. */
 function topLevel(): Parameters {
   const isSingle = ([, { type }]: [string, Parameter]) => !["group", "variant", "one-of"].includes(type);
   return Object.fromEntries(Object.entries<Parameter>(settings).filter(isSingle));
@@ -31,7 +31,7 @@ function audience(): Group {
   return options.find((option) => option.type === "group")!;
 }
 
-/** Kinds of faults, without what all of them share, which stands by itself. */
+/** Fault kinds, with their shared settings as a separate entry. */
 function faults(): Catalogue {
   const shared = new Set(Object.keys(struck));
   const kinds = Object.entries<CatalogueEntry>(settings.faults.of.catalogue).map(
@@ -44,13 +44,13 @@ function faults(): Catalogue {
   return { "every fault": every, ...Object.fromEntries(kinds) };
 }
 
-/** A scenario names sensor boards and computers alike; who looks for one of them does not need the others. */
+/** Sensor boards and computers share one catalogue but are listed separately. */
 function boardsThat(isWanted: (isComputer: boolean) => boolean): Catalogue {
   const boards = Object.entries<Board>(knownCatalogues.boards);
   return Object.fromEntries(boards.filter(([, { radios }]) => isWanted(radios.wired !== undefined)));
 }
 
-/** Units by dimension, as they may be written. */
+/** Accepted units by dimension. */
 function units(): Catalogue {
   const sensor = { summary: "A sensor value: any unit or none, consistent throughout the scenario" };
   const others = (Object.keys(UNITS) as (keyof typeof UNITS)[]).map((dimension) => {
@@ -60,7 +60,7 @@ function units(): Catalogue {
   return { ...Object.fromEntries(others), sensor };
 }
 
-/** Name → what is in it. */
+/** All catalogues by name. */
 export const sections: { readonly [name in CatalogueName]: Catalogue } = {
   scenario: { scenario: { summary: "The settings at the top of a scenario file.", parameters: topLevel() } },
   nodes: sectionOf("nodes", settings.nodes),

@@ -1,4 +1,4 @@
-/** Settings as rows for people and programs, from their descriptions. */
+/** Flattens setting descriptions into rows for `resonance list`. */
 import type { Group, Parameter, Parameters, Variant } from "../../sim/base/parameters.ts";
 import { expectation } from "../scenario/expectation.ts";
 
@@ -6,31 +6,30 @@ import { expectation } from "../scenario/expectation.ts";
 export interface SettingRow {
   /** As in a scenario file: "episode.every". */
   readonly path: string;
-  /** From the scenario's root: "sensor.episode.every". Only where settings were selected by a word. */
+  /** From the scenario root: "sensor.episode.every". Only in search results. */
   readonly fullPath?: string;
-  /** What it depends on: the kind of another setting ("loss.kind = bernoulli"), or an optional group ("truth is given"). */
+  /** The condition under which it applies: another setting's kind ("loss.kind = bernoulli"), or an optional group ("truth is given"). */
   readonly where?: string;
   readonly expects: string;
-  /** As it would be written; `undefined` where there is none. */
+  /** In scenario-file form; `undefined` if there is none. */
   readonly default?: unknown;
-  /** Whether a scenario must say it, given what it depends on. */
+  /** Whether it is required when its condition holds. */
   readonly required: boolean;
   readonly doc: string;
   /** Where the default comes from. */
   readonly source?: string;
-  /** What it can be, where that is one of several kinds, forms or words. */
+  /** Its possible kinds, forms or values. */
   readonly choices?: readonly Choice[];
 }
 
-/** One of the things that a setting can be. */
+/** One alternative of a setting. */
 export interface Choice {
   /** As in a scenario file ("csl"), or in words ("a text"). */
   readonly name: string;
-  /** What it means, where it has words of its own. */
   readonly doc?: string;
 }
 
-/** All settings, those of groups and kinds included, in the order of their description. */
+/** All settings, including those of groups and kinds, in declaration order. */
 export function settingRows(parameters: Parameters, prefix = "", where?: string): readonly SettingRow[] {
   return Object.entries(parameters).flatMap(([name, parameter]) => {
     const path = prefix + name;
@@ -43,7 +42,7 @@ export function settingRows(parameters: Parameters, prefix = "", where?: string)
   });
 }
 
-/** Of each entry of a list. Its kinds of things are listed by themselves. */
+/** Settings of a list's entries; their kinds are listed separately. */
 function rowsOfEntries(path: string, { members }: Group): readonly SettingRow[] {
   return Object.entries(members).flatMap(([name, member]) =>
     member.type === "group"
@@ -85,7 +84,7 @@ function rowsInside(path: string, parameter: Parameter, where: string | undefine
 }
 
 function rowOf(path: string, parameter: Parameter, where: string | undefined): SettingRow {
-  // Where a kind may be left out with all its settings, its default is only that of settings without a kind.
+  // An optional variant's default applies only when settings are given without a kind.
   const isLeftOut = parameter.type === "variant" && parameter.optional === true;
   const fallback = "default" in parameter && !isLeftOut ? parameter.default : undefined;
   return {
@@ -122,8 +121,8 @@ function kindsOf(catalogue: Variant["catalogue"]): readonly Choice[] {
 }
 
 /**
- * Whether a word names this setting, or a group or kind that it belongs to.
- * @param owners what the path may begin with in front of the setting's own: "radio", "protocols.mqtt"
+ * Whether a word names this setting, or its group or kind.
+ * @param owners possible path prefixes: "radio", "protocols.mqtt"
  */
 export function isNamedBy(word: string, { path, where }: SettingRow, owners: readonly string[]): boolean {
   const asked = `.${word.replace(/\.kind$/u, "")}.`;

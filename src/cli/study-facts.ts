@@ -1,16 +1,16 @@
-/** What a sweep of a scenario would run, for whoever checks the scenario before. */
+/** Computes the size of a scenario's sweep for `resonance validate`. */
 import { counted } from "../../reports/number.ts";
 import { formatProblem } from "../scenario/problem.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import { countCells } from "../scenario/sweep/cells.ts";
 import { loadSweep, type SweepOptions } from "../scenario/sweep/load.ts";
 
-/** How large a study is, or why there is none. */
+/** The size of a study, or why it cannot start. */
 export type StudyFacts =
   | { readonly combinations: number; readonly seeds: number; readonly runs: number; readonly notes: readonly string[] }
   | { readonly problems: readonly string[] };
 
-/** The size of a scenario's study; `undefined` where it has neither `sweep` nor `repeat`. */
+/** The size of a scenario's study; `undefined` without `sweep` or `repeat`. */
 export function studyFacts({ text, sweep, repeat }: Scenario, options: SweepOptions): StudyFacts | undefined {
   if (sweep === undefined && repeat === undefined) return undefined;
   const study = loadSweep(text, options);

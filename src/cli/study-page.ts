@@ -1,4 +1,4 @@
-/** The verdict and the page of a study, as `sweep`, `merge` and `report` give them. */
+/** Prints a study's conclusion and writes its page, for `sweep`, `merge` and `report`. */
 import * as Effect from "effect/Effect";
 import type { Study } from "../experiment/sweep/study.ts";
 import type { Told } from "../library/sweep/told-study.ts";
@@ -6,7 +6,7 @@ import type { StudyPageOptions } from "../library/sweep/write-page.ts";
 import { attempt, EXIT, Failure, fault } from "./failure.ts";
 import { complain, print, shown } from "./terminal.ts";
 
-/** Judges a study. */
+/** Analyses a study's results. */
 export function judged(folder: string, study: Study): Effect.Effect<Told, Failure> {
   return attempt(async () => (await import("../library/sweep/told-study.ts")).toldOf(folder, study));
 }
@@ -22,7 +22,7 @@ export function pageInto(folder: string, { view }: Told, options?: StudyPageOpti
   });
 }
 
-/** Judges a study and writes its page; where there can be none now, that is said, and what was found is not lost. */
+/** Analyses a study and writes its page. If writing fails, it warns and still returns the analysis. */
 export const studyPageIn = Effect.fnUntraced(function* (folder: string, study: Study, logsOf?: string) {
   const told = yield* judged(folder, study);
   yield* pageInto(folder, told, { logsOf }).pipe(Effect.catch(({ sentences }) => complain(...sentences)));

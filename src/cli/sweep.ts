@@ -1,4 +1,4 @@
-/** `resonance sweep`: protocols over many settings and worlds, and a verdict with its uncertainty. */
+/** `resonance sweep`: runs protocols over many settings and seeds, and prints the conclusion with its uncertainty. */
 import { basename, extname, join } from "node:path";
 import * as Command from "effect/cli/Command";
 import * as Flag from "effect/cli/Flag";
@@ -134,7 +134,7 @@ export const sweep = Command.make(
   ),
 );
 
-/** Simulates while progress is shown. Ctrl-C ends it; what is finished is kept. */
+/** Shows progress while simulating. Ctrl-C stops the sweep and keeps finished results. */
 function shown<A>(work: (listeners: SweepListeners) => Promise<A>): Effect.Effect<A, Failure> {
   const progress = progressLine();
   const listeners: SweepListeners = {
@@ -145,7 +145,7 @@ function shown<A>(work: (listeners: SweepListeners) => Promise<A>): Effect.Effec
   return attempt((signal) => work({ ...listeners, signal })).pipe(Effect.ensuring(Effect.sync(progress.clear)));
 }
 
-/** "3/16" as numbers. */
+/** Parses "3/16". */
 function shardOf(text: string | undefined): Effect.Effect<SweepOptions["shard"], Failure> {
   if (text === undefined) return Effect.succeed(undefined);
   const [, part = 0, of = 0] = (/^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? []).map(Number);

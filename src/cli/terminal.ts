@@ -1,4 +1,4 @@
-/** Output to stdout and stderr, and what a terminal can show. */
+/** Writing to stdout and stderr, and terminal capabilities. */
 import { fstatSync, writeSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
@@ -6,10 +6,10 @@ import * as Effect from "effect/Effect";
 import { unlessFailing } from "../library/unless-failing.ts";
 import { type Failure, notWritten, tried } from "./failure.ts";
 
-/** Columns of a pipe or file, which have none of their own. */
+/** Assumed width of a pipe or file. */
 const PIPE_COLUMNS = 100;
 
-/** What the terminal at stdout can show; NO_COLOR, FORCE_COLOR and TERM=dumb are respected. */
+/** Width and colour support of stdout; respects NO_COLOR, FORCE_COLOR and TERM=dumb. */
 export const shown = Effect.map(TerminalCapabilities, ({ canColor }) => ({
   colour: canColor,
   width: columns(process.stdout.columns),
@@ -20,29 +20,26 @@ export function stderrColumns(): number {
   return columns(process.stderr.columns);
 }
 
-/** The terminal's width; some terminals say that it is 0 when they do not know. */
+/** Some terminals report 0 for an unknown width. */
 function columns(terminal: number | undefined): number {
   const candidates = [terminal, Number(process.env.COLUMNS)];
   return candidates.find((width) => width !== undefined && Number.isInteger(width) && width > 0) ?? PIPE_COLUMNS;
 }
 
-/** What is said of parts of a scenario that a single run leaves aside. */
+/** The note on scenario sections that a single run ignores. */
 export function leftAsideSentence(parts: readonly string[]): string {
   return `A single run ignores ${parts.join(" and ")} in the scenario.`;
 }
 
-/** A reader that went away, and what later writes to it say. */
+/** Error codes of a closed pipe, for the first and later writes. */
 const READER_GONE = ["EPIPE", "ERR_STREAM_DESTROYED"];
 
-/**
- * Writes text, or bytes, to stdout and waits until they are out. A reader that went away (`| head`) is no failure;
- * anything else that keeps them from being written (a full disk) is.
- */
+/** Writes to stdout and waits for completion. A closed pipe (`| head`) is not a failure; other errors, such as a full disk, are. */
 export function print(text: string | Uint8Array): Effect.Effect<void, Failure> {
   return Effect.asVoid(printed(text));
 }
 
-/** Prints one piece after another, for as long as somebody reads them. Between two, Ctrl-C is heard. */
+/** Prints pieces until the pipe closes, yielding between them for Ctrl-C. */
 export const printAll = Effect.fnUntraced(function* (pieces: Iterable<string | Uint8Array>) {
   for (const piece of pieces) {
     const isRead = yield* printed(piece);
@@ -51,7 +48,7 @@ export const printAll = Effect.fnUntraced(function* (pieces: Iterable<string | U
   }
 });
 
-/** @returns whether somebody reads on */
+/** @returns whether the pipe is still open */
 function printed(text: string | Uint8Array): Effect.Effect<boolean, Failure> {
   return Effect.suspend(() => {
     if (!unlessFailing(() => fstatSync(process.stdout.fd).isFile())) return printStream(text);
@@ -59,7 +56,7 @@ function printed(text: string | Uint8Array): Effect.Effect<boolean, Failure> {
   });
 }
 
-/** Writes sentences to stderr. Where even that fails, nobody is left to tell. */
+/** Writes lines to stderr, ignoring errors. */
 export function complain(...sentences: readonly string[]): Effect.Effect<void> {
   return Effect.ignore(write(process.stderr, sentences.map((sentence) => `${sentence}\n`).join("")));
 }
@@ -81,7 +78,7 @@ function write(stream: NodeJS.WriteStream, text: string | Uint8Array): Effect.Ef
   });
 }
 
-/** Writes to a file piece by piece: on a disk that is nearly full, one write takes a part of the text without a word. */
+/** Loops, because on a nearly full disk a write can be silently partial. */
 function writeFile(descriptor: number, text: string | Uint8Array): Effect.Effect<void, Failure> {
   return tried(() => {
     const bytes = Buffer.from(text);
@@ -89,7 +86,7 @@ function writeFile(descriptor: number, text: string | Uint8Array): Effect.Effect
   }, notWritten);
 }
 
-/** Keeps a stream's error from ending the process with a stack trace: whoever writes is told, and decides. */
+/** Stops stream errors from crashing the process; each write handles its own. */
 export function tolerateClosedPipes(): void {
   for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
 }
@@ -99,7 +96,7 @@ export function jsonText(document: unknown): string {
   return `${JSON.stringify(document, undefined, 2)}\n`;
 }
 
-/** The program as it was called, for commands that answers suggest. */
+/** The program name as it was invoked, for suggested commands. */
 export function programName(): string {
   return process.env.npm_command === "exec" ? "npx resonance" : "resonance";
 }

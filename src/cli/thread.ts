@@ -1,4 +1,4 @@
-/** Does long work in a thread of its own, so that Ctrl-C works at any time. */
+/** Runs long jobs in a worker thread, so that Ctrl-C always works. */
 import type { Worker } from "node:worker_threads";
 import * as Context from "effect/Context";
 import * as Effect from "effect/Effect";
@@ -10,10 +10,10 @@ import { progressOn } from "./progress.ts";
 import type { RerunAnswer, RerunJob } from "./rerun.ts";
 import { complain } from "./terminal.ts";
 
-/** What a command needs of a thread. */
+/** The part of `Worker` that commands use. */
 export type Thread = Pick<Worker, "on" | "postMessage" | "terminate"> & Partial<Pick<Worker, "unref">>;
 
-/** Where commands get their threads from. */
+/** Injectable factory of worker threads. */
 export const Threads = Context.Reference<(program: Program) => Thread>("resonance/Threads", {
   defaultValue: () => threadOf,
 });
@@ -23,17 +23,17 @@ export function runInThread(job: RunJob): Effect.Effect<Outcome, Failure> {
   return inThread("run", job);
 }
 
-/** Draws the page of stored results; gives its files. An interruption ends the thread at once. */
+/** Renders the page for stored results and returns its files. An interruption ends the thread at once. */
 export function pageInThread(job: PageJob): Effect.Effect<FolderFiles, Failure> {
   return inThread("page", job);
 }
 
-/** Runs again what was run before, to see whether it comes to the same. An interruption ends the thread at once. */
+/** Runs a replay, diff or explain job. An interruption ends the thread at once. */
 export function rerunInThread<Job extends RerunJob>(job: Job): Effect.Effect<RerunAnswer<Job>, Failure> {
   return inThread("rerun", job);
 }
 
-/** Shows the progress of the work on stderr, and says so where it is interrupted. */
+/** Shows progress on stderr and reports an interruption. */
 function inThread<Answer>(program: Program, job: object): Effect.Effect<Answer, Failure> {
   return Effect.flatMap(Threads, (threadFor) => {
     const progress = progressOn(process.stderr, () => performance.now());
@@ -53,7 +53,7 @@ function answered<Answer>(
   return Effect.callback<Answer, Failure>((resume) => {
     worker.on("message", (report: Report<Answer>) => {
       if (report.kind === "progress") return onStage(report.stage);
-      worker.unref?.(); // timers of the user's own code keep nobody waiting
+      worker.unref?.(); // timers in user code must not delay the exit
       if (report.kind === "rejected") return resume(Effect.fail(wrongInput(...report.sentences)));
       if (report.kind === "drifted") return resume(Effect.fail(wrongResult(...report.sentences)));
       return resume(Effect.succeed(report.answer));

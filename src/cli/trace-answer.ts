@@ -1,4 +1,4 @@
-/** Answers about a trace: chains of causes in sentences. */
+/** Formats causal chains from a trace for `resonance trace`. */
 import { isSymbolic, sayingOf } from "../../sim/base/symbols.ts";
 import { buildWorld } from "../experiment/build/world.ts";
 import { CheckpointError } from "../experiment/checkpoint/checkpoint.ts";
@@ -12,24 +12,24 @@ import { type OpenedRun, openRun, RunError, textOf } from "../library/opened-run
 import { parseQuantity } from "../scenario/quantity.ts";
 import { wrongInput } from "./failure.ts";
 
-/** What is asked: about a node (at a time), or about a message (at a node). */
+/** A query about a node (at a time) or a message (at a node). */
 export interface TraceQuestion {
   readonly node: string | undefined;
-  /** A time of the run with its unit. */
+  /** A simulation time with its unit. */
   readonly at: string | undefined;
   /** ORIGIN:TIMESTAMP, ms since the Unix epoch. */
   readonly message: string | undefined;
 }
 
-/** Nodes named where one is unknown. */
+/** Names suggested for an unknown node. */
 const NAMES_MAX = 12;
-/** Causes shown; of longer chains the last ones. */
+/** Longer chains show only their last causes. */
 const CAUSES_MAX = 40;
 
 /**
- * The answer, one sentence a line.
- * @param said what samples say, where that is more than a reading
- * @throws {Failure} where the question is none, or the trace knows nothing of it
+ * Answers a query, one sentence per line.
+ * @param said formats samples that are more than one reading
+ * @throws {Failure} if the query is invalid or matches nothing
  */
 export function answerTo(
   { protocol, trace }: OpenedTrace,
@@ -44,7 +44,7 @@ export function answerTo(
   if (node === undefined) throw wrongInput("Ask about --node NAME (--at TIME), or about --message ORIGIN:TIMESTAMP.");
   const row = lastRowOf(trace, node, at === undefined ? Number.POSITIVE_INFINITY : timeUs(at));
   if (row === undefined) {
-    // The trace may begin after the run: what was before is not known.
+    // The trace may start later than the run.
     const firstUs = trace.timeUs[trace.node.indexOf(node)]!;
     throw wrongInput(
       `The trace of ${protocol} has nothing of ${node} by ${at}: it begins there after ${elapsed(firstUs)}.`,
@@ -82,7 +82,6 @@ function chainLines(trace: StoredTrace, row: number, said: SaidSample | undefine
   return [...before, ...chain.slice(-CAUSES_MAX).map((cause) => `  ${sentenceOf(trace, cause, said)}`)];
 }
 
-/** Whose events a trace holds, in words. */
 function namesIn(trace: StoredTrace): string {
   const names = [...new Set(trace.node)].sort();
   const rest = names.length > NAMES_MAX ? ` or one of ${names.length - NAMES_MAX} more` : "";
@@ -95,10 +94,13 @@ function timeUs(text: string): number {
   throw wrongInput(`--at: found ${text}, expected ${parsed.fault.expected}.`);
 }
 
-/** A sample in words. @param ordinal in the node's own series */
+/**
+ * Formats a sample.
+ * @param ordinal index in the node's own series
+ */
 export type SaidSample = (node: string, ordinal: number) => string;
 
-/** `undefined` where samples are single readings, which traces leave out, or cannot be read any more: a trace tells enough without. */
+/** Returns `undefined` if samples are single readings, which traces omit, or are no longer readable. */
 export function saidSamples(folder: string): SaidSample | undefined {
   try {
     return samplesOf(openRun(folder));

@@ -1,4 +1,4 @@
-/** `resonance trace`: the causes of an event, from the trace of a stored run. */
+/** `resonance trace`: shows the causes of an event from the trace of a stored run. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { attempt } from "./failure.ts";

@@ -1,4 +1,4 @@
-/** `resonance validate`: whether a scenario can be run, without running it. */
+/** `resonance validate`: checks a scenario without running it. */
 import * as Command from "effect/cli/Command";
 import * as Effect from "effect/Effect";
 import { blocking } from "./blocking.ts";

@@ -1,17 +1,14 @@
-/** What went wrong in a world, as data: it replays without chance. */
+/** Injected faults as data that replays without randomness. */
 import type { Settings } from "../scenario/resolved.ts";
 
 export type FaultSettings = NonNullable<Settings["faults"]>[number];
 
-/**
- * A fault as it was drawn: an entry of a scenario's `faults` that says who and when, and leaves nothing to chance. It has the other
- * settings of its kind, too, as a scenario writes them.
- */
+/** A fault after drawing: a `faults` entry with fixed nodes and time, plus its kind's other settings in scenario-file form. */
 export interface DrawnFault {
   readonly kind: FaultSettings["kind"];
   readonly who: readonly string[];
   readonly at: string;
-  /** Left out: for good. */
+  /** If omitted, the fault is permanent. */
   readonly for?: string;
   readonly [setting: string]: unknown;
 }

@@ -1,18 +1,19 @@
-/** How long a node lasts with other panels than its own. */
+/** Inputs for estimating a node's lifetime with a scaled solar panel. */
 import { fullState } from "../../models/battery/battery.ts";
 import { S_PER_DAY, US_PER_S } from "../../sim/base/units.ts";
 import type { BuiltWorld } from "./build/world.ts";
 
 export interface Sunless {
-  /** How long a full battery lasts without the sun. */
+  /** Lifetime of a full battery without a panel. */
   readonly lifeDays: number;
-  /** For how long the sun is looked at. */
+  /** Time horizon. */
   readonly days: number;
 }
 
 /**
- * @param share of the panel that the first sensing node has
- * @returns days from the begin of the run on until its battery, full at first, is empty; `Infinity` where it carries the node so long
+ * Lifetime of the first sensing node with a scaled panel.
+ * @param share panel size relative to its own
+ * @returns days until its initially full battery is empty; `Infinity` if it outlasts the horizon
  */
 export function daysWithPanel(
   { world }: Pick<BuiltWorld, "world">,

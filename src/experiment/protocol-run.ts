@@ -1,4 +1,4 @@
-/** One protocol in a built world: the path from its settings to its result that every command, program and sweep takes. */
+/** Runs one protocol in a built `World` and computes its result. Every command, program and sweep uses this path. */
 import type { Observer } from "../../sim/observer.ts";
 import { World } from "../../sim/world.ts";
 import { BeliefRecord } from "./beliefs/belief-record.ts";
@@ -36,41 +36,39 @@ import { type Instant, inSlices, SLICES } from "./slices.ts";
 import type { Tabulation } from "./tables/tabulation.ts";
 import type { Instruments } from "./trace/instruments.ts";
 
-/** What is wanted besides the result. None of it can change the run. */
+/** Optional outputs and checks. None affects the run. */
 export interface ProtocolRunOptions {
-  /** Further observers. */
   readonly observers?: readonly Observer[];
-  /** Where its rows of the tables go. */
+  /** Collects its table rows. */
   readonly tabulation?: Tabulation | undefined;
   /** Trace and profile. */
   readonly instruments?: Instruments | undefined;
-  /** Instants at which its digest is told, in the order of time, within the run. */
+  /** Times at which to report the digest, ascending and within the run. */
   readonly marks?: readonly Mark[];
-  /** Whether it is watched for what must hold in every run. */
+  /** Whether to check invariants. */
   readonly isChecked?: boolean | undefined;
-  /** Look at the world on the way, in the order of time, and change nothing. */
+  /** Read-only callbacks at given times, ascending. */
   readonly instants?: readonly Instant[];
-  /** Looks at the world after each slice, and changes nothing. */
+  /** Read-only callback after each slice. */
   readonly sliceEnds?: (world: World) => void;
 }
 
-/** An instant at which to look at a run. */
+/** A time at which to report a run's digest. */
 export interface Mark {
   readonly atUs: number;
-  /** Is told the digest of everything before the instant. What it throws ends the run. */
+  /** Receives the digest of everything before `atUs`. An exception ends the run. */
   reached(protocol: string, digest: string): void;
 }
 
-/** What a protocol's run gives. */
 export interface ProtocolOutcome {
   readonly result: ProtocolResult;
-  /** What a reader of its numbers must know, found while it ran; sentences that name the protocol. */
+  /** Warnings from the run, each naming the protocol. */
   readonly warnings: readonly string[];
 }
 
 /**
- * Runs a protocol in small steps: yields the share done, 0 … 1, and can be left at any of them. The world serves any number
- * of protocols, one after the other; none leaves anything in it.
+ * Runs a protocol in slices, yielding the fraction done (0 … 1); the caller may stop at any yield. `built` is not modified and can be
+ * reused for other protocols.
  */
 export function* protocolRun(
   built: BuiltWorld,
@@ -169,7 +167,10 @@ export function* protocolRun(
   };
 }
 
-/** The metrics of what was seen. @param members the audience member that each node stands for, or −1 */
+/**
+ * Computes the directly observed metrics.
+ * @param members each node's subscriber index, or −1
+ */
 export function seenMetrics(world: World, record: RunRecord, members: Int32Array): SeenMetrics {
   const seen = seenRun(world, record, members);
   return {

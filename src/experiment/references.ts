@@ -1,10 +1,10 @@
-/** A scenario's `references` as values of metrics. */
+/** Converts a scenario's `references` to metric values. */
 import { US_PER_S } from "../../sim/base/units.ts";
 import type { Settings } from "../scenario/resolved.ts";
 import { boardOf } from "./build/board.ts";
 import type { Reference } from "./result.ts";
 
-/** The field of a result or study; none where the scenario has no references. */
+/** The `references` field of a result or study; absent if the scenario has none. */
 export function referencesIn({ references = [], nodes }: Settings): { readonly references?: readonly Reference[] } {
   if (references.length === 0) return {};
   const { supplyV } = boardOf({ board: nodes.board });

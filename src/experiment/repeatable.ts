@@ -1,4 +1,4 @@
-/** Whether the user's own code does the same again: it may read a clock, or keep something from one run to the next. */
+/** Checks that user code is deterministic: it might read a clock or keep state between runs. */
 import { type OwnUse, ownUsesIn } from "../scenario/own-modules.ts";
 import type { Built } from "./build/build.ts";
 import { SetupError } from "./build/setup-error.ts";
@@ -6,10 +6,10 @@ import { protocolRun } from "./protocol-run.ts";
 import type { RunResult } from "./result.ts";
 
 /**
- * Runs once more what such code takes part in, in a world that is built again; nothing where a scenario has none.
- * @param watches whether the second run is watched for what must hold in every run
- * @returns the result, with warnings of what the second run found
- * @throws SetupError where the two runs differ
+ * Rebuilds the scenario and repeats every run that involves user code.
+ * @param watches whether the second run checks invariants
+ * @returns the result, with the second run's warnings
+ * @throws SetupError if the runs differ
  */
 export function* repeated(
   result: RunResult,
@@ -17,7 +17,7 @@ export function* repeated(
   build: () => Built,
   watches: boolean,
 ): Generator<string, RunResult> {
-  // These are only figures.
+  // Boards and batteries are only data.
   const uses = ownUsesIn(first.scenario.settings).filter(({ model }) => !["board", "battery"].includes(model.ownKind));
   if (uses.length === 0) return result;
   const built = build();
@@ -31,7 +31,7 @@ export function* repeated(
     const { digest, metrics, violations = [] } = step.value.result;
     const before = result.protocols[one.name]!;
     if (digest !== before.digest) throw unrepeatable(own, `two digests (${before.digest}, ${digest})`);
-    // A digest holds no currents.
+    // Digests do not cover energy.
     if (JSON.stringify(metrics) !== JSON.stringify(before.metrics)) throw unrepeatable(own, "different metrics");
     if (before.violations === undefined)
       for (const { node, what } of violations) warnings.push(`${one.name}: ${node} ${what}. --check gives details.`);
@@ -39,7 +39,7 @@ export function* repeated(
   return { ...result, warnings: [...result.warnings, ...warnings] };
 }
 
-/** Warns of code that may differ in another run, even where two runs were the same, and of protocols that deliver nothing. */
+/** Warns about possibly nondeterministic code, even if two runs matched, and about protocols that deliver nothing. */
 export function ownCodeWarnings({ scenario }: Built, protocols: RunResult["protocols"]): readonly string[] {
   const uses = ownUsesIn(scenario.settings);
   const places = new Set(uses.flatMap(({ unsteady }) => unsteady ?? []));

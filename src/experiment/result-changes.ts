@@ -1,7 +1,7 @@
-/** What makes results of one version differ from those of another: the one list that all commands read. */
+/** Changelog of the model changes that affect results, for all commands that compare versions. */
 import { VERSION } from "./version.ts";
 
-/** Version → what its results rest on, unlike those of earlier versions. Versions that change no result are left out. */
+/** Changes by version; versions that change no result are omitted. */
 const CHANGES: { readonly [version: string]: readonly string[] } = {
   "0.2.0": [
     "A channel check costs what the board's data sheet says.",
@@ -72,19 +72,19 @@ const CHANGES: { readonly [version: string]: readonly string[] } = {
 
 const order = new Intl.Collator("en", { numeric: true });
 
-/** Whether a version came after this one: what it changed is not known here. */
+/** Whether a version is newer than this one, so that its changes are unknown. */
 export function isNewer(version: string): boolean {
   return order.compare(version, VERSION) > 0;
 }
 
-/** What has changed in results since an earlier version, a sentence each; nothing where it is this one or a newer one. */
+/** Result-affecting changes since a version; none for this or a newer one. */
 export function changesSince(version: string): readonly string[] {
   return Object.entries(CHANGES).flatMap(([since, changes]) =>
     order.compare(version, since) < 0 && !isNewer(since) ? changes : [],
   );
 }
 
-/** How the version that wrote something relates to this one; `undefined` where it is this one. @param what a file or folder */
+/** A note on the version that wrote a file or folder; `undefined` if it is this version. */
 export function versionSentence(what: string, writtenBy: string): string | undefined {
   if (writtenBy === VERSION) return undefined;
   const written = `${what} was written by resonance-sim ${writtenBy}`;

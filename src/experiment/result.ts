@@ -1,4 +1,4 @@
-/** The result of a run as plain data, for table, JSON and page. Undefined quantities are `null`, never zero. */
+/** The result of a run as plain data, for tables, JSON and pages. Undefined quantities are `null`, never zero. */
 import type { LeftOpen } from "../scenario/left-open.ts";
 import type { AlarmFate } from "./alarm-fate.ts";
 import type { FaultsTold } from "./common-faults/told.ts";
@@ -25,12 +25,12 @@ export type { CheckedExpectation, FoundValue } from "./expect/checked.ts";
 export type { ByLayer, EnergyByState, Life, Quantiles, TimeQuantiles } from "./metrics/quantities.ts";
 
 /**
- * What the audience knew: sums and distributions over the judged pairs of a sensing node and a member other than itself.
- * The truth goes on where a node dies. Defined with the rules of `beliefs/`.
+ * Accuracy of the subscribers' estimates, aggregated over all evaluated pairs of a sensing node and another subscriber. Ground truth
+ * continues after a node dies. Defined in `beliefs/`.
  */
 export interface BeliefMetrics extends MetricsOf<typeof BELIEFS> {}
 
-/** What was seen of a protocol's run, whatever anyone knew of it. */
+/** Directly observed metrics, independent of any subscriber's estimate. */
 export interface SeenMetrics
   extends MetricsOf<typeof TRAFFIC>,
     MetricsOf<typeof DELIVERY>,
@@ -40,7 +40,7 @@ export interface SeenMetrics
     MetricsOf<typeof WRITING>,
     MetricsOf<typeof MESSAGES> {}
 
-/** What one protocol did in the world: each metric is declared, with its unit and definition, in `metrics/declared/`. */
+/** All metrics of one protocol; each is declared with its unit and definition in `metrics/declared/`. */
 export interface Metrics
   extends SeenMetrics,
     BeliefMetrics,
@@ -54,23 +54,23 @@ export interface Metrics
 export interface ProtocolResult {
   /** The protocol's kind in the scenario, whatever its name: "mqtt", "resonance" … */
   readonly kind: string;
-  /** Whether it looks at the ground truth, which no node in the field can: it repeats a published figure, no more. */
+  /** Whether it reads the ground truth, which no real node can; it then only reproduces a published figure. */
   readonly readsTruth: boolean;
-  /** The back end that computed the vectors, `wasm` or `native`; left out unless the protocol uses a neural encoder. */
+  /** The back end that computed the vectors, `wasm` or `native`; only with a neural encoder. */
   readonly encoderBackend?: string;
-  /** Digest over what can be observed, 16 hexadecimal digits: equal on every machine, unless `encoderBackend` is `native`. */
+  /** Digest of all observable behaviour, 16 hex digits. Equal on every machine, unless `encoderBackend` is `native`. */
   readonly digest: string;
   readonly metrics: Metrics;
   /**
-   * What became of each alarm at the sink, or at the audience's first member: by node, each node's in the order of the log. Left out
-   * where sensors play no log, where nothing says what an alarm is or whether it was noticed, and where there are more than 2000.
+   * Outcome of each alarm at the sink or the first subscriber, by node and in log order. Omitted if no log is played, if alarms or their
+   * detection are undefined, or above 2000 alarms.
    */
   readonly alarms?: readonly AlarmFate[];
-  /** Whose battery is empty first; left out where all nodes are built alike (no `nodes.groups`), or no one node stands out. */
+  /** The first battery to run out; omitted without `nodes.groups` or if no node stands out. */
   readonly firstBattery?: FirstBattery;
-  /** How the run broke what must hold whatever the protocol, the first case of each kind; left out where nobody asked for it. */
+  /** The first violation of each invariant; omitted unless checked. */
   readonly violations?: readonly Violation[];
-  /** What the settings mean here, each a sentence ("θ = 0.35 is 21 Hz here"). */
+  /** Notes on what the settings mean here ("θ = 0.35 is 21 Hz here"). */
   readonly notes: readonly string[];
 }
 
@@ -79,44 +79,43 @@ export interface Reference {
   /** Its name in the scenario. */
   readonly protocol: string;
   readonly source: string;
-  /** By the path of their metric, in its unit. */
+  /** Keyed by metric path, in the metric's unit. */
   readonly values: { readonly [metric: string]: number };
   /** The voltage at which a charge was converted into `energyJ`. */
   readonly supplyV: number;
 }
 
-/** The result of one run of a scenario: every protocol in it, in the same world. */
+/** The result of one run of a scenario: every protocol, with the same seed. */
 export interface RunResult {
   /** The title. */
   readonly scenario: string;
-  /** Of a run that was forked, the last; `assumptions` tell from when on, and which was before. */
+  /** For a forked run, the last seed; `assumptions` lists the earlier ones. */
   readonly seed: string;
   readonly version: string;
   readonly durationS: number;
-  /** The part of the duration that metrics leave out; left out where there is no warm-up. */
+  /** Initial time excluded from the metrics, if any. */
   readonly warmupS?: number;
   readonly nodes: number;
-  /** The kind of the scenario's radio, `link` where it has none; left out in older results. */
+  /** The radio's kind, or `link` without one; absent in older results. */
   readonly radio?: string;
-  /** The unit of what sensors measure, of tolerances and of alarms: "°C"; `null` where the scenario names none. */
+  /** Unit of readings, tolerances and alarms: "°C"; `null` if the scenario names none. */
   readonly sensorUnit: string | null;
   readonly protocols: { readonly [name: string]: ProtocolResult };
-  /** Whether alarm limits are examples that nobody has chosen; left out where they are not. */
+  /** Present if the alarm limits are unedited examples. */
   readonly hasExampleAlarms?: boolean;
-  /** What decides over battery lives and the scenario does not say; older results do not tell. */
+  /** Settings that determine lifetime but that the scenario omits; absent in older results. */
   readonly leavesOpen?: readonly LeftOpen[];
-  /** What a reader must know, each a sentence. */
   readonly warnings: readonly string[];
-  /** What went wrong in the world, as entries of a scenario's `faults`; left out where nothing did. */
+  /** The injected faults, as `faults` entries; omitted if there were none. */
   readonly faults?: readonly DrawnFault[];
-  /** The same in sentences, of the first few. */
+  /** Descriptions of the first few. */
   readonly happened?: readonly string[];
-  /** What became of what the scenario expects (`expect`); left out where it expects nothing. */
+  /** Outcomes of the scenario's `expect`, if any. */
   readonly expectations?: readonly CheckedExpectation[];
-  /** What happens to each protocol if something breaks; left out where that was not tried. */
+  /** Each protocol's results under common faults, if tried. */
   readonly broken?: FaultsTold;
-  /** Values from elsewhere to show beside the results; left out where the scenario has none. */
+  /** External values to show next to the results, if any. */
   readonly references?: readonly Reference[];
-  /** The rules that decide the outcome, each a sentence. */
+  /** Modelling assumptions, one sentence each. */
   readonly assumptions: readonly string[];
 }

@@ -1,4 +1,4 @@
-/** One run of a scenario: every protocol in it, in the same world. */
+/** Runs a scenario: every protocol, with the same seed and network. */
 
 import { US_PER_S } from "../../sim/base/units.ts";
 import type { Observer } from "../../sim/observer.ts";
@@ -24,45 +24,43 @@ import { Tabulation } from "./tables/tabulation.ts";
 import type { Instruments } from "./trace/instruments.ts";
 import { VERSION } from "./version.ts";
 
-/** How far a run has come. */
 export interface Progress {
   readonly protocol: string;
-  /** Share of the whole run done, 0 … 1. */
+  /** Fraction of the whole run, 0 … 1. */
   readonly done: number;
 }
 
-/** What is wanted besides the result. None of it can change the run. */
+/** Optional outputs and checks. None affects the run. */
 export interface RunOptions {
-  /** Further observers, made anew for each protocol. */
+  /** Creates additional observers for each protocol. */
   readonly observers?: (protocol: string, built: Built) => readonly Observer[];
-  /** Whether tables are wanted. */
+  /** Whether to collect tables. */
   readonly tables?: boolean;
   /** Trace and profile. */
   readonly instruments?: Instruments;
-  /** Instants at which each protocol's digest is told, in the order of time, within the run. */
+  /** Times at which to report each protocol's digest, ascending and within the run. */
   readonly marks?: readonly Mark[];
-  /** Whether protocols are watched for what must hold in every run. */
+  /** Whether to check invariants. */
   readonly isChecked?: boolean | undefined;
 }
 
 interface ForkedRunOptions extends RunOptions {
-  /** How the run goes on otherwise, in the order of time. */
+  /** Mid-run changes, in time order. */
   readonly forks?: readonly Fork[];
-  /** Code of the user's own runs twice unless it is `trusted`; left out, the second run is `watched` as with `isChecked`. */
+  /** User code runs twice unless `trusted`. Default: `watched`, which checks invariants in the second run. */
   readonly ownCode?: "trusted" | "repeated" | "watched";
 }
 
-/** What a run gives. */
 export interface RunOutput {
   readonly result: RunResult;
-  /** `undefined` where they were not asked for. */
+  /** `undefined` unless requested. */
   readonly tables: RunTables | undefined;
 }
 
 /**
  * Runs every protocol of a scenario to the end.
- * @param text gives the text of each file that the scenario names
- * @throws SetupError where settings cannot be satisfied together
+ * @param text reads the files that the scenario names
+ * @throws SetupError for inconsistent settings
  */
 export function run(scenario: Scenario, text: FileTexts, options: ForkedRunOptions = {}): RunOutput {
   const steps = runStepwise(scenario, text, options);
@@ -72,7 +70,7 @@ export function run(scenario: Scenario, text: FileTexts, options: ForkedRunOptio
   }
 }
 
-/** The same run in small steps, so that a caller can show progress, or stop, between them. The first builds the world. */
+/** Like {@link run}, in steps that let the caller show progress or stop. The first step builds the network. */
 export function* runStepwise(
   scenario: Scenario,
   text: FileTexts,
@@ -87,8 +85,8 @@ export function* runStepwise(
 }
 
 /**
- * The same run of what is built already.
- * @throws SetupError where a mark does not lie within the run
+ * Runs a scenario that is already built.
+ * @throws SetupError if a mark lies outside the run
  */
 export function* runBuilt(built: Built, options: RunOptions = {}): Generator<Progress, RunOutput> {
   const { observers, tables, instruments, marks = [], isChecked } = options;
@@ -112,8 +110,8 @@ export function* runBuilt(built: Built, options: RunOptions = {}): Generator<Pro
 }
 
 /**
- * The result of a run from what its protocols gave.
- * @param found what was found while they ran, for the reader
+ * Assembles a run's result from its protocols' results.
+ * @param found warnings from the runs
  */
 export function resultOf(built: Built, protocols: RunResult["protocols"], found: readonly string[]): RunResult {
   const { scenario, lastFork, world } = built;

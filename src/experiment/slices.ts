@@ -1,19 +1,19 @@
-/** Worlds run in slices, so that a caller can show progress, or stop, between them. Neither changes a run. */
+/** Runs a `World` in time slices, so that a caller can show progress or stop. Slicing does not affect results. */
 import type { World } from "../../sim/world.ts";
 
-/** Into how many slices a run is cut. */
+/** Slices per run. */
 export const SLICES = 200;
 
-/** An instant at which to look at a world. */
+/** A callback at a simulation time. */
 export interface Instant {
   readonly atUs: number;
-  /** Is called when everything before the instant is done. What it throws ends the run. */
+  /** Called after all earlier events. An exception ends the run. */
   readonly reached: (world: World) => void;
 }
 
 /**
- * Runs a world from its beginning to an instant; yields after each slice which one it was: 1 … {@link SLICES}.
- * @param instants in the order of time
+ * Runs from the start to `untilUs`, yielding each slice's number, 1 … {@link SLICES}.
+ * @param instants in time order
  */
 export function* inSlices(world: World, untilUs: number, instants: readonly Instant[] = []): Generator<number, void> {
   let next = 0;
@@ -28,7 +28,7 @@ export function* inSlices(world: World, untilUs: number, instants: readonly Inst
   }
 }
 
-/** The same steps, each reported in another way. */
+/** Maps a generator's yielded values and keeps its return value. */
 export function* reported<Step, Told, T>(steps: Generator<Step, T>, tell: (step: Step) => Told): Generator<Told, T> {
   for (;;) {
     const step = steps.next();

@@ -1,2 +1,2 @@
-/** The version of the simulator: results of different versions may differ. Kept equal to package.json by a test. */
+/** The simulator's version; results may differ between versions. A test keeps it equal to package.json. */
 export const VERSION = "0.5.0";

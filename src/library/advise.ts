@@ -1,9 +1,9 @@
-/** Advice for programs. */
+/** Public API for recommendations. */
 import type { StudyAdvice } from "../../reports/study/advice.ts";
 import type { AdviseOptions, RadioComparison } from "./advise/log-advice.ts";
 import { inFolder } from "./in-folder.ts";
 
-/** What `advise` gives, by the radio that was asked for. */
+/** The return type of `advise`, depending on the `radio` option. */
 export type AdviceOn<Radio extends string> = string extends Radio
   ? StudyAdvice | RadioComparison
   : Radio extends "any"
@@ -11,18 +11,18 @@ export type AdviceOn<Radio extends string> = string extends Radio
     : StudyAdvice;
 
 /**
- * Recommends protocol and settings for the nodes that a log of readings comes from: what `resonance advise --json` prints.
- * @param log its path
- * @throws {QuestionError} where the log cannot be read, an option is wrong, or no such network can be built
- * @throws {FolderError} where `out` takes no results
- * @throws the signal's reason, once it is aborted
+ * Recommends a protocol and settings for the nodes that produced a log. Returns what `resonance advise --json` prints.
+ * @param log the log's path
+ * @throws {QuestionError} if the log is unreadable, an option is invalid, or the network cannot be built
+ * @throws {FolderError} if `out` is unusable
+ * @throws the signal's reason when aborted
  */
 export async function advise<const Radio extends string = "">(
   log: string,
   options: AdviseOptions<Radio> = {},
 ): Promise<AdviceOn<Radio>> {
   const startMs = performance.now();
-  // Programs that ask for no advice need not wait for this.
+  // Loaded lazily, so that other programs start faster.
   const { adviceFor } = await import("./advise/log-advice.ts");
   return (await inFolder(options, (folder) => adviceFor(log, { options, folder, startMs }))) as AdviceOn<Radio>;
 }

@@ -1,4 +1,4 @@
-/** What happens to the protocols of a run if something breaks: the same world again, with common faults. */
+/** Repeats a run under common faults and measures their effect on each protocol. */
 
 import { namedProtocols } from "../../reports/protocols/names.ts";
 import { buildWorld } from "../experiment/build/world.ts";
@@ -12,13 +12,17 @@ import { studyOfRun } from "../verdict/one-world.ts";
 import { type OpenedRun, scenarioRun } from "./opened-run.ts";
 import type { OpenedScenario } from "./scenario-file.ts";
 
-/** How a scenario is changed so that it has these faults beside its own, and recovery is measured from these alone. */
+/** An override that adds these faults to the scenario's. Recovery is measured only for the added ones. */
 export function withFaults({ scenario }: OpenedScenario, faults: readonly object[]): string {
   const own = ((scenario.readable.faults ?? []) as readonly object[]).map((one) => ({ ...one, recovery: "ignored" }));
   return assignmentOf("faults", writtenOf([...own, ...faults]));
 }
 
-/** @param result without these faults @param simulate runs it to the end */
+/**
+ * Repeats a run once per common fault.
+ * @param result the baseline without these faults
+ * @param simulate runs a simulation to completion
+ */
 export function brokenRun(
   { parts: [{ opened, request }] }: OpenedRun,
   result: RunResult,

@@ -1,20 +1,20 @@
-/** Commands as they can be typed again. */
+/** Formats command lines that reproduce a run. */
 
-/** A command line that runs a request (or does what `verb` says), as a POSIX shell reads it. */
+/** The POSIX shell command that applies `verb` to a request. */
 export function commandOf({ file, seed, set }: Request, verb = "run"): string {
   const options = [...(seed === undefined ? [] : ["--seed", seed]), ...set.flatMap((change) => ["--set", change])];
   return ["resonance", verb, file, ...options].map(quoted).join(" ");
 }
 
-/** A word as a shell leaves it alone: within single quotes everything but these stands for itself. */
+/** Quotes a word for a POSIX shell, if necessary. */
 export function quoted(word: string): string {
   return /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
-/** A scenario file with changes to it. */
+/** A scenario file with overrides. */
 export interface Request {
   readonly file: string;
   readonly seed: string | undefined;
-  /** Changes as they were written: "path=value". */
+  /** Overrides as written: "path=value". */
   readonly set: readonly string[];
 }

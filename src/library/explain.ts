@@ -1,24 +1,24 @@
-/** Explanations for programs. */
+/** Public API for explaining events of a run. */
 import { type Explained, explanationOf, type Question, QuestionError } from "../experiment/explain/explain.ts";
 import { type LoadedScenario, settingUp } from "./load-scenario.ts";
 import { runOf } from "./opened-run.ts";
 import type { RunOptions } from "./run.ts";
 import { builtOf, toTheEnd } from "./simulation.ts";
 
-/** What is to be explained. */
+/** Selects what to explain. */
 export interface ExplainOptions extends Pick<RunOptions, "onProgress"> {
-  /** The name of a protocol of the scenario; left out: each of them. */
+  /** A protocol of the scenario; default: all. */
   readonly protocol?: string;
-  /** A node's name; left out: all. */
+  /** A node's name; default: all. */
   readonly node?: string;
-  /** A time of the run, s: the alarms that begin within that second; left out: the worst things of the run. */
+  /** Explain the alarms that begin in this second of the run; default: the run's worst problems. */
   readonly atS?: number;
 }
 
 /**
- * Tells what went wrong in a run of a scenario, or why something happened in it, as `resonance explain` does. It simulates the run.
- * @throws {ScenarioError} where no world can be built
- * @throws {QuestionError} where the run has no such protocol, node or time
+ * Simulates a scenario and explains what went wrong or why an event happened, as `resonance explain` does.
+ * @throws {ScenarioError} if the world cannot be built
+ * @throws {QuestionError} if the run has no such protocol, node or time
  */
 export function explain(loaded: LoadedScenario, options: ExplainOptions = {}): readonly Explained[] {
   const { protocol, node, atS, onProgress } = options;

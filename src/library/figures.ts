@@ -1,4 +1,4 @@
-/** Reads a result folder for tables and figures, and writes figures into it. */
+/** Loads a result folder for tables and figures, and writes figures into it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { figureSpec } from "../../reports/figure/spec.ts";
@@ -20,9 +20,9 @@ const PNG_SCALE = 5;
 const isSweep = (folder: string) => existsSync(join(folder, RESULTS_FILE));
 
 /**
- * The study in the folder of a sweep or a run.
- * @param metric the path of a metric that the study must hold
- * @throws {SweepStoreError | StoreError} where the folder has no results, or damaged ones
+ * Loads the study from a sweep's or run's folder.
+ * @param metric path of a metric that the study must include
+ * @throws {SweepStoreError | StoreError} if results are missing or damaged
  */
 export async function folderStudy(folder: string, metric?: string): Promise<Study> {
   if (isSweep(folder)) return await storedStudy(folder, metric?.split(".").slice(0, 1));
@@ -31,8 +31,8 @@ export async function folderStudy(folder: string, metric?: string): Promise<Stud
 
 /**
  * Writes a figure into a sweep's folder.
- * @returns its path from the folder
- * @throws {PlotError | SweepStoreError} the latter where it would replace a file that somebody else wrote or changed
+ * @returns its path relative to the folder
+ * @throws {PlotError | SweepStoreError} the latter if it would overwrite a file that the user wrote or changed
  */
 export async function writeFigure(folder: string, plot: Plot, format: keyof typeof EXTENSIONS): Promise<string> {
   // `run` replaces its folder as a whole, and refuses one that holds other files.

@@ -1,11 +1,11 @@
-/** What functions for programs have in common that keep their results in a folder. */
+/** Output folder and error handling shared by the API functions that store results. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { QuestionError } from "../experiment/explain/explain.ts";
 import { FolderError } from "./result-folder.ts";
 
-/** Errors of the parts, each as the library tells it. */
+/** Maps internal error names to public error classes. */
 const TOLD_AS: { readonly [name: string]: new (message: string, options: ErrorOptions) => Error } = {
   SweepStoreError: FolderError,
   SaidError: QuestionError,
@@ -13,12 +13,12 @@ const TOLD_AS: { readonly [name: string]: new (message: string, options: ErrorOp
   LogError: QuestionError,
   SettingError: QuestionError,
 };
-/** An option of the command line within a sentence. */
+/** Matches a command-line flag in a message. */
 const FLAG = /(?<![^\s("'])--([a-z]+(?:-[a-z]+)*)/g;
 
 /**
- * Does work with a folder for its results. Without one they go to a folder that is removed in the end.
- * @throws the library's errors for whatever is wrong with what was asked; the signal's reason, once it is aborted
+ * Runs `work` in the folder `out`, or in a temporary one that is removed afterwards.
+ * @throws a public error class for invalid input; the signal's reason when aborted
  */
 export async function inFolder<A>(
   { out, signal }: { readonly out?: string | undefined; readonly signal?: AbortSignal | undefined },
@@ -29,7 +29,7 @@ export async function inFolder<A>(
   try {
     return await work(folder);
   } catch (cause) {
-    signal?.throwIfAborted(); // half of the results may be no input for what follows
+    signal?.throwIfAborted(); // An abort can leave partial results that cause other errors.
     const { name, message } = cause as Error;
     if (!Object.hasOwn(TOLD_AS, name)) throw cause;
     throw new TOLD_AS[name]!(withOptionNames(message), { cause });
@@ -38,7 +38,7 @@ export async function inFolder<A>(
   }
 }
 
-/** A sentence of the command line for programs, whose options have the same names: `mayMiss` for --may-miss. */
+/** Replaces flags in a message by API option names: `mayMiss` for --may-miss. */
 export function withOptionNames(sentence: string): string {
   return sentence.replace(
     FLAG,

@@ -1,4 +1,4 @@
-/** Copies of the files that a scenario names, so that a result folder runs again anywhere. */
+/** Copies a scenario's input files, so that its result folder can be rerun anywhere. */
 
 import { dirname, posix, relative, sep } from "node:path";
 import { isModulePath } from "../../sim/protocol/own/kind.ts";
@@ -7,24 +7,23 @@ import { type FolderFiles, INPUTS_FOLDER } from "../experiment/store/layout.ts";
 import type { FileReference } from "../scenario/files.ts";
 import { codeOf } from "./own-module/load.ts";
 
-/** Inputs larger than this together are not copied: a folder of results should not outweigh what it tells. */
+/** Inputs above this total size are not copied, to keep result folders small. */
 const COPIED_BYTES_MAX = 5_000_000;
 
-/** What is copied. */
 export interface Inputs {
-  /** Path in the folder → text, as it was read. */
+  /** Content by path in the folder. */
   readonly copies: FolderFiles;
-  /** The path of a file's copy, or `null` where it is not copied. */
+  /** The path of a file's copy, or `null` if it is not copied. */
   readonly copyOf: (file: FileReference) => string | null;
 }
 
-/** Copies of all files, or of none where they are too large. Files of the same name are told apart by numbers. */
+/** Copies all files, or none if they are too large. Duplicate names are numbered. */
 export function inputsOf(files: readonly FileReference[], text: FileTexts): Inputs {
   const paths = new Map<string, string>();
   const copies: { [path: string]: string | Uint8Array } = {};
   let bytes = 0;
   for (const { path: setting, absolute, written } of files) {
-    // A network is more than the file that names its parts: it stays where it is.
+    // A neural network consists of several files, so it is not copied.
     if (paths.has(absolute) || isNetwork(setting)) continue;
     if (text.long?.(written) !== undefined) return { copies: {}, copyOf: () => null };
     const made: readonly Copy[] = isModulePath(absolute)
@@ -42,7 +41,7 @@ export function inputsOf(files: readonly FileReference[], text: FileTexts): Inpu
 
 type Copy = readonly [path: string, content: string | Uint8Array];
 
-/** A module, then the files that it imports, each where it lay from the others. */
+/** Copies a module and its imports, keeping their relative layout. */
 function copiesOfCode(module: string, folder: string): readonly Copy[] {
   const files = [...codeOf(module).files];
   let common = dirname(files[0]![0]);
@@ -51,7 +50,7 @@ function copiesOfCode(module: string, folder: string): readonly Copy[] {
   return files.map(([file, bytes]) => [`${folder}/${relative(common, file).split(sep).join("/")}`, bytes]);
 }
 
-/** Whether a setting names an encoder's network. */
+/** Whether a setting names an encoder's neural network. */
 export function isNetwork(setting: FileReference["path"]): boolean {
   return setting.at(-2) === "encoder" && setting.at(-1) === "model";
 }
@@ -60,7 +59,7 @@ function nameOf(absolute: string): string {
   return absolute.split(/[\\/]/).at(-1) || "input";
 }
 
-/** A copy holds the text that was in a packed file, and is called so. */
+/** Copies hold the unpacked text, and are named accordingly. */
 function textName(name: string): string {
   const inArchive = /\.zip#(.+)$/i.exec(name)?.[1];
   if (inArchive !== undefined) return textName(inArchive);

@@ -1,4 +1,3 @@
-/** The checkpoint of a run that is kept. */
 import { stringify } from "yaml";
 import { checkpointDocument } from "../experiment/checkpoint/checkpoint.ts";
 import { CHECKPOINT_FILE, RESOLVED_FILE } from "../experiment/store/layout.ts";
@@ -12,8 +11,8 @@ import { shownPath, withShownPaths } from "./shown-path.ts";
 import type { Saved } from "./simulation.ts";
 
 /**
- * The document: of the instant that was asked for, else of the one that the run went on from, since a fork is repeated from
- * there. `undefined` where neither is.
+ * The checkpoint document for the requested instant, or else for the one resumed from, since a fork is repeated from there. `undefined` if
+ * there is neither.
  */
 export function keptCheckpoint(run: OpenedRun, { copyOf }: Inputs, saved: Saved | undefined): string | undefined {
   const at = saved ?? run.checkpoint;
@@ -32,14 +31,14 @@ export function keptCheckpoint(run: OpenedRun, { copyOf }: Inputs, saved: Saved 
   });
 }
 
-/** What was asked for, as others may read it. */
+/** The run's request without machine-specific paths. */
 export function shownRequest(run: OpenedRun): Request {
   const { file, seed, set } = run.asked.request;
   const absolute = filesOfRun(run).map((one) => one.absolute);
   return { file: shownPath(file), seed, set: set.map((one) => withShownPaths(one, absolute)) };
 }
 
-/** How a run was done, and how to do it again from its folder. */
+/** The command that made a run, and the one that repeats it from its folder. */
 export function repeatOf(run: OpenedRun): Pick<Manifest, "command" | "repeat"> {
   const { asked, parts } = run;
   const { verb, isFresh } = asked;

@@ -1,4 +1,4 @@
-/** Everything kept of a run: results, tables, and what repeating it takes. */
+/** Assembles everything stored for a run: results, tables, checkpoint and the inputs needed to repeat it. */
 import { resolve } from "node:path";
 import { stringify } from "yaml";
 import type { Kept } from "../experiment/store/folder-files.ts";
@@ -13,11 +13,11 @@ import { filesOfRun, type OpenedRun, textOf } from "./opened-run.ts";
 import { shownPath } from "./shown-path.ts";
 import type { Simulated } from "./simulation.ts";
 
-/** What a page is drawn from: a run just made, or one from a result folder. */
+/** The data for a report page, from a fresh run or a result folder. */
 export type PageSource = Pick<Kept, "result" | "tables" | "resolvedText" | "manifest"> &
   Partial<Pick<Kept, "scenarioText" | "inputs">>;
 
-/** What a run leaves. @param simulated what it gave, with tables */
+/** Builds a run's record from the simulation's output, which must include tables. */
 export function keptRun(run: OpenedRun, { result, tables, saved, traces }: Simulated): Kept {
   const { request } = run.asked;
   const { scenario, files } = run.parts.at(-1)!.opened;

@@ -1,12 +1,12 @@
-/** What runs that were killed (not interrupted: that clears up by itself) left beside the place of their results. */
+/** Cleanup of staging folders left by killed runs. Interrupted runs clean up themselves. */
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { hostname } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { unlessFailing } from "./unless-failing.ts";
 
-/** The end of the name under which older results lie while newer ones take their place. */
+/** Name suffix of old results while they are being replaced. */
 export const OLDER = "-old";
-/** The file in a draft that says who is at work on it. */
+/** The file that identifies the process using a staging folder. */
 export const OWNER_FILE = ".draft";
 
 interface Owner {
@@ -14,16 +14,16 @@ interface Owner {
   readonly pid: number;
 }
 
-/** What {@link OWNER_FILE} holds: this process. */
+/** The content of {@link OWNER_FILE} for this process. */
 export function ownerMark(): string {
   return JSON.stringify({ host: hostname(), pid: process.pid } satisfies Owner);
 }
 
 /**
- * Removes drafts of results for `target` whose process is gone, and puts older results back that were about to be replaced.
- * What another computer, or a process that still runs, is at work on stays, and so does whatever bears no mark.
- * @param isOurs whether a folder holds results only
- * @returns names of what is gone
+ * Removes staging folders of dead processes, and restores old results that were about to be replaced. Keeps folders that are unmarked or
+ * belong to another host or a live process.
+ * @param isOurs whether a folder holds only results
+ * @returns names of the removed folders
  */
 export function clearLeftovers(target: string, isOurs: (folder: string) => boolean): readonly string[] {
   const parent = dirname(target);
@@ -51,7 +51,7 @@ function ownerOf(folder: string): Owner | undefined {
   return unlessFailing(() => JSON.parse(readFileSync(join(folder, OWNER_FILE), "utf8")) as Owner);
 }
 
-/** Whether a mark names a process of this computer that no longer runs. */
+/** Whether the owner is a process on this host that has exited. */
 function isDead(owner: Owner | undefined): boolean {
   if (owner === undefined || owner.host !== hostname() || !Number.isInteger(owner.pid) || owner.pid <= 0) return false;
   try {

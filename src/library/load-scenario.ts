@@ -1,14 +1,14 @@
-/** Scenario files for programs: one call, one error. */
+/** Public API for loading scenario files. All problems are reported in one error. */
 import type { ScenarioProblem } from "../scenario/problem.ts";
 import type { Scenario } from "../scenario/resolved.ts";
 import type { Request } from "./command.ts";
 import { changesOf, type GivenProtocols } from "./own-module/given.ts";
 import { type Opened, type OpenedScenario, openScenario, sentencesOf, setupProblem } from "./scenario-file.ts";
 
-/** Everything that is wrong with a scenario. The message has a sentence a line, each with its place. */
+/** All problems of a scenario. The message has one per line, each with its location. */
 export class ScenarioError extends Error {
   override readonly name = "ScenarioError";
-  /** In the order of their places. */
+  /** Sorted by location. */
   readonly problems: readonly ScenarioProblem[];
 
   constructor(problems: readonly ScenarioProblem[]) {
@@ -17,29 +17,26 @@ export class ScenarioError extends Error {
   }
 }
 
-/** Changes to a scenario file. */
+/** Overrides for a scenario file. */
 export interface LoadOptions {
   /** Replaces the scenario's seed. */
   readonly seed?: string;
-  /**
-   * Changes, applied in order: "nodes.count=20", "protocols.mqtt=null". Files that they name are relative to the working
-   * directory.
-   */
+  /** Overrides, applied in order: "nodes.count=20", "protocols.mqtt=null". Paths in them are relative to the working directory. */
   readonly set?: readonly string[];
-  /** Protocols of your own, by their names in the scenario and in `set`; those that it lacks are added. */
+  /** Custom protocols, by their names in the scenario and in `set`. Those missing from the scenario are added. */
   readonly protocols?: GivenProtocols;
 }
 
-/** A checked scenario, and the files that it names, read: all that a run needs. */
+/** A validated scenario with its input files loaded, ready to run. */
 export interface LoadedScenario extends OpenedScenario {
-  /** What was asked for. */
+  /** The file and overrides that it was loaded from. */
   readonly request: Request;
 }
 
 /**
- * Reads and checks a scenario file and the files that it names.
- * @param file its path; files that it names are relative to it
- * @throws {ScenarioError} with everything that is wrong, files that cannot be read included
+ * Reads and validates a scenario file and its input files.
+ * @param file its path, to which input paths are relative
+ * @throws {ScenarioError} with all problems, including unreadable files
  */
 export function loadScenario(file: string, { seed, set = [], protocols }: LoadOptions = {}): LoadedScenario {
   const request: Request = { file, seed, set: [...changesOf(protocols), ...set] };
@@ -47,13 +44,19 @@ export function loadScenario(file: string, { seed, set = [], protocols }: LoadOp
   return { ...opened, request };
 }
 
-/** @throws ScenarioError with the problems of a scenario that could not be opened */
+/**
+ * Unwraps an opened scenario.
+ * @throws ScenarioError if it has problems
+ */
 export function required(opened: Opened): OpenedScenario {
   if (!opened.ok) throw new ScenarioError(opened.problems);
   return opened;
 }
 
-/** @throws ScenarioError that says where in the scenario the cause lies, if the work cannot be set up */
+/**
+ * Runs `work` and maps setup errors to their location in the scenario.
+ * @throws ScenarioError
+ */
 export function settingUp<A>(request: Request, scenario: Scenario, work: () => A): A {
   try {
     return work();

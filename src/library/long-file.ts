@@ -1,4 +1,4 @@
-/** Files that are longer than a text can be: a year of one-second readings is one. They are read in pieces, each time again. */
+/** Reads and decodes text files. Those too long for a string (such as a year of 1 Hz readings) are read in chunks on each pass. */
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readSync, statSync } from "node:fs";
@@ -6,24 +6,20 @@ import { StringDecoder } from "node:string_decoder";
 import type { LogText } from "../files/table/sample.ts";
 import { utf16Of } from "../scenario/utf16.ts";
 
-/** Longer files are read in pieces, in bytes. V8's longest string has twice as many characters. */
+/** Files with more bytes are read in chunks. V8's longest string has twice as many characters. */
 export const LONGEST_TEXT = 2 ** 28;
 const PIECE = 2 ** 23;
 
 type Encoding = "utf8" | "latin1" | "utf16le" | "utf16be";
 
-/** Bytes that can be had from any place, and one after another. */
+/** Bytes with random and sequential access. */
 export interface LongBytes {
   readonly size: number;
   at(from: number, to: number): Buffer;
   pieces(): Iterable<Buffer>;
 }
 
-/**
- * The text of a file in pieces. Its length is in bytes, and it is cut by these.
- * @param pieceBytes how much of it is read at a time
- * @throws what the system says
- */
+/** Opens a file as chunked text. Its length and slice offsets are in bytes. File system errors propagate. */
 export function longText(path: string, pieceBytes = PIECE): LogText {
   return longTextOf({
     size: statSync(path).size,
@@ -32,7 +28,7 @@ export function longText(path: string, pieceBytes = PIECE): LogText {
   });
 }
 
-/** The same for bytes that do not lie in a file as they are. */
+/** Chunked text over any byte source. */
 export function longTextOf(bytes: LongBytes): LogText {
   const encoding = encodingOf(bytes.at(0, Math.min(PIECE, bytes.size)));
   const isWide = encoding.startsWith("utf16");
@@ -65,7 +61,7 @@ function* piecesOf(path: string, pieceBytes = PIECE): Generator<Buffer> {
   }
 }
 
-/** Some bytes of a file; fewer where it ends before. */
+/** Reads a byte range of a file, truncated at its end. */
 export function fileBytesAt(path: string, from: number, to: number): Buffer {
   const file = openSync(path, "r");
   try {
@@ -76,7 +72,7 @@ export function fileBytesAt(path: string, from: number, to: number): Buffer {
   }
 }
 
-/** As `fileText` decides it, from the beginning of the file; a character that is cut at its end counts for nothing. */
+/** Detects the encoding from the start of the file, like {@link fileText}. Ignores a character cut off at the end. */
 function encodingOf(beginning: Buffer): Encoding {
   const wide = utf16Of(beginning);
   if (wide !== undefined) return wide;

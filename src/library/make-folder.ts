@@ -1,31 +1,30 @@
-/** Makes folders, and finds the place that a name stands for. */
+/** File system helpers: creating folders, resolving links and replacing files. */
 import { lstatSync, mkdirSync, readlinkSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
 /**
- * Makes a folder and those above it. Node's own recursive way tries for ever where the system says of a folder that is there that
- * it is missing, as `/proc` does.
- * @throws what the system says
+ * Creates a folder and its parents. Node's recursive mkdir loops forever where an existing parent is reported as missing, as in `/proc`.
+ * File system errors propagate.
  */
 export function makeFolder(path: string): void {
   const missing: string[] = [];
   let at = linkedPlace(path);
   for (; statSync(at, { throwIfNoEntry: false }) === undefined; at = dirname(at)) missing.push(at);
-  if (missing.length === 0) missing.push(at); // the system says what is wrong with a file of that name
+  if (missing.length === 0) missing.push(at); // Let mkdir report a file of that name.
   for (const folder of missing.reverse()) {
     try {
       mkdirSync(folder);
     } catch (error) {
-      // It was there, or somebody else was faster.
+      // It already existed, or another process just created it.
       if (!(statSync(folder, { throwIfNoEntry: false })?.isDirectory() ?? false)) throw error;
     }
   }
 }
 
-/** The absolute path that a name stands for: of a link, where it points to, whether or not anything is there. */
+/** The absolute path, following symbolic links even if their target is missing. */
 export function linkedPlace(path: string): string {
   const place = resolve(path);
-  statSync(place, { throwIfNoEntry: false }); // links that go round in a circle end here
+  statSync(place, { throwIfNoEntry: false }); // Throws on a link cycle.
   const isLink = lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() ?? false;
   return isLink ? linkedPlace(resolve(dirname(place), readlinkSync(place))) : place;
 }

@@ -1,4 +1,4 @@
-/** Makes the manifest of a result folder. */
+/** Builds and verifies the manifest of a result folder. */
 import type { RunResult } from "../experiment/result.ts";
 import { RESOLVED_FILE, SCENARIO_FILE } from "../experiment/store/layout.ts";
 import { FORMAT, type Manifest } from "../experiment/store/manifest.ts";
@@ -6,17 +6,17 @@ import { checkedFile } from "../experiment/store/open-results.ts";
 import { StoreError } from "../experiment/store/store-error.ts";
 import type { Request } from "./command.ts";
 
-/** What {@link manifestOf} looks at. */
+/** Input of {@link manifestOf}. */
 export interface Provenance extends Pick<Manifest, "command" | "repeat"> {
   readonly request: Request;
-  /** Where the scenario file was, as others may read it. */
+  /** Display path of the scenario file. */
   readonly path: string;
   readonly sha256: string;
   readonly files: Manifest["files"];
   readonly result: RunResult;
 }
 
-/** The manifest of a run, but for what the folder holds. No wall clock: the same run has the same manifest. */
+/** Builds a run's manifest, except for the file list. It has no timestamp, so equal runs have equal manifests. */
 export function manifestOf(provenance: Provenance): Omit<Manifest, "contents"> {
   const { request, path, sha256, files, result, command, repeat } = provenance;
   return {
@@ -36,7 +36,7 @@ export function manifestOf(provenance: Provenance): Omit<Manifest, "contents"> {
   };
 }
 
-/** What is wrong with the files that a folder's manifest vouches for, a sentence each. */
+/** Checks the files listed in a manifest, and returns one message per missing or changed file. */
 export function damagesIn(folder: string, manifest: Manifest): readonly string[] {
   return Object.keys(manifest.contents).flatMap((path) => {
     try {

@@ -1,4 +1,4 @@
-/** A log on the disk as text. */
+/** Opens a log file as text, unpacking it if necessary. */
 import { readFileSync, statSync } from "node:fs";
 import { LogError } from "../files/log/log-error.ts";
 import { type LogText, textOf } from "../files/table/sample.ts";
@@ -7,7 +7,11 @@ import { LONGEST_TEXT, longText } from "./long-file.ts";
 import { packedText } from "./packed/packed-text.ts";
 import { systemReason } from "./system-reason.ts";
 
-/** @param what it should hold @throws LogError where there is no such file, or it is packed and cannot be unpacked */
+/**
+ * Opens a log.
+ * @param what the expected content, for error messages
+ * @throws LogError if the file is missing or cannot be unpacked
+ */
 export function openLog(path: string, what = "a log"): LogText {
   try {
     const packed = packedText(path)?.text;

@@ -1,4 +1,4 @@
-/** Runs that can be done again: a scenario file, a result folder, or a checkpoint. */
+/** Opens a run from a scenario file, a result folder or a checkpoint. */
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { EncodeTexts } from "../../models/encoder/encoder-model.ts";
@@ -12,40 +12,40 @@ import type { Request } from "./command.ts";
 import { type OpenedFile, type OpenedScenario, openScenario, openScenarioText, sentencesOf } from "./scenario-file.ts";
 import { systemReason } from "./system-reason.ts";
 
-/** The settings from an instant on, until the next part's. */
+/** The settings that apply from one instant until the next part. */
 export interface RunPart {
-  /** µs of the run; 0 for the first. */
+  /** Simulated time; 0 for the first part. */
   readonly fromUs: number;
   readonly opened: OpenedScenario;
-  /** How messages call it, and what was changed of it. */
+  /** Its file name for messages, and its overrides. */
   readonly request: Request;
 }
 
-/** How a run was asked for. */
+/** How a run was requested. */
 export interface Asked {
   readonly request: Request;
-  /** `resume`: its file is a checkpoint, or a folder with one, from which the run goes on. */
+  /** `resume`: the file is a checkpoint to continue from, or a folder with one. */
   readonly verb: "run" | "resume";
-  /** Of a run from a checkpoint: whether it begins afresh, whatever the checkpoint says of the time before. */
+  /** When resuming: restart from the beginning without verifying the checkpoint. */
   readonly isFresh: boolean;
 }
 
-/** A run, ready to be done. */
+/** A run that is ready to execute. */
 export interface OpenedRun {
   readonly asked: Asked;
   /** At least one. */
   readonly parts: readonly RunPart[];
   readonly checkpoint: Checkpoint | undefined;
-  /** Of the result folder, where it comes from one. */
+  /** Present if the run comes from a result folder. */
   readonly manifest: Manifest | undefined;
-  /** Sentences about its settings that a reader of the result must know. */
+  /** Notes on its settings to show with the result. */
   readonly notes?: readonly string[];
 }
 
-/** What a folder or a checkpoint tells of a run. */
+/** The part of a run that is read from a folder or checkpoint. */
 type Stored = Omit<OpenedRun, "asked">;
 
-/** A run that cannot be opened. */
+/** A run cannot be opened. */
 export class RunError extends Error {
   override readonly name = "RunError";
   readonly sentences: readonly string[];
@@ -57,7 +57,7 @@ export class RunError extends Error {
 
 /**
  * Opens a run by its path.
- * @param set changes ("path=value") to the settings of its last part
+ * @param set overrides ("path=value") for its last part
  * @throws {RunError | CheckpointError | StoreError}
  */
 export function openRun(path: string, set: readonly string[] = []): OpenedRun {
@@ -72,7 +72,7 @@ export function openRun(path: string, set: readonly string[] = []): OpenedRun {
   return scenarioRun(request);
 }
 
-/** The version that stored a run; `undefined` of a scenario file. */
+/** The version that stored a run; `undefined` for a scenario file. */
 export function writerOf({ manifest, checkpoint }: OpenedRun): string | undefined {
   return manifest?.version ?? checkpoint?.version;
 }
@@ -82,7 +82,7 @@ export function forksOf({ parts }: OpenedRun): readonly Fork[] {
   return parts.slice(1).map(({ fromUs, opened }) => ({ atUs: fromUs, scenario: opened.scenario }));
 }
 
-/** The texts of all files that a run's parts name. They are in one folder, so that what they write is unambiguous. */
+/** The texts of the input files of all parts. The parts share a folder, so relative paths are unambiguous. */
 export function textOf({ parts }: OpenedRun): FileTexts {
   const owners = new Map(parts.flatMap(({ opened }) => opened.files.map((file) => [file.written, opened] as const)));
   const ownerOf = (written: string) => (owners.get(written) ?? parts[0].opened).text;
@@ -92,7 +92,7 @@ export function textOf({ parts }: OpenedRun): FileTexts {
   });
 }
 
-/** Every file that a run's parts name. */
+/** The input files of all parts of a run. */
 export function filesOfRun({ parts }: OpenedRun): readonly OpenedFile[] {
   return parts.flatMap(({ opened }) => opened.files);
 }
@@ -135,12 +135,15 @@ function historyOf(text: string, file: string, set: readonly string[]): Omit<Sto
   return { parts, checkpoint };
 }
 
-/** A run of a scenario file, with changes. @throws {RunError} */
+/**
+ * Opens a run from a scenario file with overrides.
+ * @throws {RunError}
+ */
 export function scenarioRun(request: Request): OpenedRun {
   return runOf(request, part(0, request).opened);
 }
 
-/** A run of an opened scenario. */
+/** Wraps an opened scenario as a run. */
 export function runOf(request: Request, opened: OpenedScenario): OpenedRun {
   const parts = [{ fromUs: 0, opened, request }];
   return { asked: plainly(request), parts, checkpoint: undefined, manifest: undefined };
@@ -150,7 +153,10 @@ function plainly(request: Request): Asked {
   return { request, verb: "run", isFresh: false };
 }
 
-/** A part of a run from a scenario file, or from this text in its place. @throws {RunError} */
+/**
+ * Opens one part of a run from its scenario file, or from `text` if given.
+ * @throws {RunError}
+ */
 export function part(fromUs: number, request: Request, text?: string): RunPart {
   const opened = text === undefined ? openScenario(request) : openScenarioText(text, request);
   if (!opened.ok) throw new RunError(sentencesOf(opened.problems));

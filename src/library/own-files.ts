@@ -1,6 +1,6 @@
 /**
- * Files of this program in a folder that may hold others, such as that of a scenario (`--out .`). A note in the folder tells them by
- * their content: what somebody else wrote, or changed, is never written over.
+ * Tracks the files that this program writes to a shared folder (such as `--out .`). A ledger of content hashes ensures that files written
+ * or changed by the user are never overwritten.
  */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join } from "node:path";
@@ -16,19 +16,19 @@ import { unlessFailing } from "./unless-failing.ts";
 
 const NOTE_FILE = ".resonance.json";
 const ABOUT = "Files here that resonance-sim wrote, with the SHA-256 of their content. It writes over no others.";
-/** The first versions made no note. Their folders are known by results, of a sweep or of `advise`, and what they wrote by its name. */
+/** Early versions kept no ledger. Their folders are recognised by sweep or `advise` results, and their files by name. */
 const OLDER_RESULTS = [RESULTS_FILE, join("first-look", RESULTS_FILE)];
-/** What sweeps and `advise` write. */
+/** Files written by sweeps and `advise`. */
 const ALL_FILES = [...STUDY_FILES, "first-look.yaml", "what-if.yaml", "advice.json"];
 
-/** Path from the folder → hashes that its content may have. */
+/** Accepted content hashes by relative path. */
 type Own = { readonly [path: string]: readonly string[] };
 
 /**
- * Takes names in a folder for files of this program, before the work begins; the folder is made where there is none.
- * @param paths of all files that will be written, from the folder
- * @param input a file that is read: where it has one of the names, it stays as it is
- * @throws {SweepStoreError} where one of them is somebody else's file; nothing has been written then
+ * Reserves file names in a folder before the work begins, creating the folder if needed.
+ * @param paths relative paths of all files to be written
+ * @param input an input file, which is left alone even if it has one of these paths
+ * @throws {SweepStoreError} before writing anything, if one of them is the user's file
  */
 export function claim(folder: string, paths: readonly string[], input?: string): void {
   const wanted = [...new Set(paths)].filter((path) => !isSame(join(folder, path), input));
@@ -45,12 +45,15 @@ export function claim(folder: string, paths: readonly string[], input?: string):
   note(folder, { ...own, ...hashesOf(folder, differing) });
 }
 
-/** Writes files, each whole: what was there stands until the new one does. The input stays as it is. @throws as {@link claim} */
+/**
+ * Writes each file atomically, skipping the input file.
+ * @throws as {@link claim}
+ */
 export function writeOwn(folder: string, content: FolderFiles, input?: string): void {
   const files = Object.fromEntries(Object.entries(content).filter(([path]) => !isSame(join(folder, path), input)));
   claim(folder, Object.keys(files));
   const own = ownIn(folder)!;
-  // Noted before they are written: whenever the process ends, what is there is known.
+  // Record the hashes first, so that the ledger stays valid if the process dies.
   const hashes = Object.entries(files).map(([path, content]) => {
     return [path, [...new Set([...(own[path] ?? []), sha256Of(content)])]] as const;
   });
@@ -66,13 +69,13 @@ function isForeign(folder: string, path: string, own: Own): boolean {
   return known === undefined || !known.includes(hashOf(file));
 }
 
-/** The note of a folder; `undefined` where it has none that can be read. */
+/** `undefined` if the folder has no readable ledger. */
 function ownIn(folder: string): Own | undefined {
   const files = unlessFailing(() => JSON.parse(readFileSync(join(folder, NOTE_FILE), "utf8")).files as Own);
   return typeof files === "object" ? files : undefined;
 }
 
-/** What the first versions have written to a folder. */
+/** Hashes of the files that early versions wrote to a folder. */
 function olderIn(folder: string, input: string | undefined): Own {
   const isOlder = OLDER_RESULTS.some((path) => isStoreFile(join(folder, path)));
   return isOlder
@@ -102,7 +105,7 @@ function isSame(one: string, other: string | undefined): boolean {
   return other !== undefined && existsSync(one) && existsSync(other) && realpathSync(one) === realpathSync(other);
 }
 
-/** Says so where the system refused to write; other errors are what they were. */
+/** Converts a file system or SQLite write error to a user-facing one. Other errors pass through. */
 export function aboutWriting(cause: unknown, folder: string): unknown {
   const error = aboutDamage(cause, folder);
   const { syscall, code, message } = error as NodeJS.ErrnoException;

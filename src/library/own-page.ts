@@ -1,4 +1,4 @@
-/** The page that simulates without a study, with examples of the package. */
+/** Builds the standalone simulator page, which holds the package's examples instead of a study. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { type Example, ownPage } from "../../reports/page/own-page.ts";
@@ -7,7 +7,7 @@ import { pageParts } from "../bundle/page-parts.ts";
 import { makeFolder } from "./make-folder.ts";
 import { pageScenario } from "./page-scenario.ts";
 
-/** Of the package, from its sources and from its bundle. */
+/** This relative path holds for both the sources and the bundle. */
 const SCENARIOS = resolve(import.meta.dirname, "../../scenarios");
 
 /** Examples, and their files below {@link SCENARIOS}. */
@@ -30,12 +30,15 @@ const EXAMPLES: readonly (Example & { readonly file: string })[] = [
   { part: "town", label: "A town’s LoRa mesh", file: "town-mesh.yaml", name: "town-mesh.yaml" },
 ];
 
-/** No page could be written, for a reason that its author can mend. */
+/** The page could not be written, for a reason that the user can fix. */
 export class PageError extends Error {
   override readonly name = "PageError";
 }
 
-/** The page as HTML: one file that needs nothing else. @throws {PageError} where what it simulates with is missing */
+/**
+ * Renders the page as one self-contained HTML file.
+ * @throws {PageError} if the simulator bundle is missing
+ */
 export async function ownPageText(): Promise<string> {
   const parts = await pageParts();
   if (typeof parts === "string") throw new PageError(parts);
@@ -52,7 +55,7 @@ export async function ownPageText(): Promise<string> {
   );
 }
 
-/** The files that an example names, by the names that a page has for them; a log names none. */
+/** An example's input files, by their names in the page. Logs have none. */
 function filesOf(example: string): { readonly [name: string]: string } {
   if (!example.endsWith(".yaml")) return {};
   const file = join(SCENARIOS, example);
@@ -60,7 +63,10 @@ function filesOf(example: string): { readonly [name: string]: string } {
   return pageScenario(readFileSync(file, "utf8"), request, ({ absolute }) => readFileSync(absolute, "utf8"))!.files;
 }
 
-/** Writes the page; one that was written before is replaced. @throws {PageError} where there is somebody else's file */
+/**
+ * Writes the page, replacing an earlier generated one.
+ * @throws {PageError} if another file has that name
+ */
 export async function writeOwnPage(file: string): Promise<void> {
   if (existsSync(file) && !readFileSync(file, "utf8").includes('<meta name="generator" content="resonance page">')) {
     throw new PageError(`${file} already exists and was not changed. Give another name.`);

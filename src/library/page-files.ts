@@ -1,4 +1,4 @@
-/** The page of a run and the pictures of its charts, as files of a result folder. */
+/** Renders a run's report page and chart images as files of its result folder. */
 import { parse } from "yaml";
 import type { PageChart } from "../../reports/charts/chart.ts";
 import { CHART_IDS } from "../../reports/charts/ids.ts";
@@ -12,21 +12,21 @@ import { NO_FILM_OF_OWN_CODE, pageSimulator } from "./page-simulator.ts";
 import { missedWorld } from "./sweep/missed-world.ts";
 import { unlessFailing } from "./unless-failing.ts";
 
-/** Every file that a picture may have, from the folder. */
+/** All possible chart paths, relative to the folder. */
 export const CHART_FILES: readonly string[] = CHART_IDS.flatMap((id) => [chartFile(id, "svg"), chartFile(id, "png")]);
 
-/** Pixels of a picture for one of the drawing: sharp on paper and on dense screens. */
+/** Pixels per drawing unit: sharp in print and on high-density screens. */
 const PNG_SCALE = 2;
 
-/** What a page is to have beside what all have. */
+/** Optional extras of a report page. */
 export interface PageOptions {
-  /** Every chart as PNG, too. */
+  /** Also write each chart as PNG. */
   readonly withPng?: boolean;
-  /** The files that the scenario names travel with the page. */
+  /** Embed the scenario's input files in the page. */
   readonly withLog?: boolean;
 }
 
-/** The page, and every chart as SVG. */
+/** Renders the page and each chart as SVG. */
 export async function pageFilesOf(run: PageSource, { withPng, withLog }: PageOptions = {}): Promise<FolderFiles> {
   const charts = await chartsOf(run);
   const files: { [path: string]: string | Uint8Array } = {};
@@ -35,10 +35,10 @@ export async function pageFilesOf(run: PageSource, { withPng, withLog }: PageOpt
     const { renderPng } = await import("../../reports/render/png.ts");
     for (const { chart, svg } of charts) files[chartFile(chart.id, "png")] = renderPng(svg, PNG_SCALE);
   }
-  return { ...files, [REPORT_FILE]: await pageOf(run, charts, withLog) }; // the page last: once it is there, all of it is
+  return { ...files, [REPORT_FILE]: await pageOf(run, charts, withLog) }; // The page is written last, so its presence implies all other files.
 }
 
-/** What draws. It is large, and therefore loaded only where a page is wanted. */
+/** Loads the rendering code on demand, since it is large. */
 export async function drawing() {
   const { chartsOf } = await import("../../reports/charts/charts.ts");
   const { renderSvg } = await import("../../reports/render/svg.ts");
@@ -49,7 +49,7 @@ export async function drawing() {
   return { chartsOf, renderSvg, renderPage, runAnswer, runAnswerOf };
 }
 
-/** The charts of a run with their pictures, on a light ground. */
+/** Renders a run's charts as SVG on a light background. */
 export async function chartsOf({ result, tables }: PageSource): Promise<readonly PageChart[]> {
   const { chartsOf, renderSvg } = await drawing();
   const charts: PageChart[] = [];
@@ -57,7 +57,10 @@ export async function chartsOf({ result, tables }: PageSource): Promise<readonly
   return charts;
 }
 
-/** The page with these charts. @param withLog whether the files that the scenario names travel with it */
+/**
+ * Renders a run's page with these charts.
+ * @param withLog whether to embed the scenario's input files
+ */
 export async function pageOf(run: PageSource, charts: readonly PageChart[], withLog = false): Promise<string> {
   const { renderPage, runAnswer, runAnswerOf } = await drawing();
   const { result, manifest, resolvedText } = run;
@@ -80,7 +83,7 @@ export async function pageOf(run: PageSource, charts: readonly PageChart[], with
   });
 }
 
-/** What the page can simulate; `undefined` for a run that went on from a checkpoint, which is no scenario's alone. */
+/** The scenario for the page's simulator; `undefined` for a resumed run, which no single scenario describes. */
 function scenarioIn(
   { scenarioText, inputs = {}, manifest }: PageSource,
   withLog: boolean,
@@ -99,7 +102,7 @@ function chartFile(id: string, kind: "svg" | "png"): string {
   return `${CHARTS_FOLDER}/${id}.${kind}`;
 }
 
-/** The scenario's own words on itself; "" where it has none, or the text is no scenario. */
+/** The scenario's `description`; "" if it has none or cannot be parsed. */
 function descriptionIn(resolvedText: string): string {
   const description: unknown = unlessFailing(() => parse(resolvedText).description);
   return typeof description === "string" ? description : "";

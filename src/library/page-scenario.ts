@@ -1,4 +1,4 @@
-/** A scenario as it travels in a page: what is needed to simulate it, and nothing that only its author is to read. */
+/** Prepares the scenario and simulator embedded in a page, leaving out the author's comments and paths. */
 import { basename, dirname, resolve } from "node:path";
 import { parse, stringify } from "yaml";
 import type { PageScenario } from "../../reports/page/simulator.ts";
@@ -12,10 +12,11 @@ import { parseYaml } from "../scenario/yaml-text.ts";
 import type { Request } from "./command.ts";
 
 /**
- * The scenario with its changes, without comments, and with bare names of files: a page does not tell where they lay.
- * @param text of the scenario file @param request `file` is where it lies, from where it names files
- * @param textOf gives a file that is to travel along; `undefined` for one that is not
- * @returns `undefined` where this version cannot read the scenario
+ * The scenario with its overrides applied, comments removed and paths reduced to base names.
+ * @param text the scenario file's content
+ * @param request its `file` anchors relative paths
+ * @param textOf returns a file to embed, or `undefined` to omit it
+ * @returns `undefined` if this version cannot read the scenario
  */
 export function pageScenario(
   text: string,
@@ -42,7 +43,7 @@ export function pageScenario(
   return { scenario: stringify({ ...root, seed: settings.seed }), seed: settings.seed, files, missing };
 }
 
-/** Whether a scenario with these changes asks for code of the user's own. Runs none: drawing a page must not. */
+/** Whether a scenario with these overrides references user code. Runs none, since rendering a page must not. */
 export function hasOwnCode(text: string, set: readonly string[]): boolean {
   const yaml = parseYaml(text, "");
   const plain = yaml.ok ? plainValue(yaml.yaml, "") : yaml;
@@ -51,7 +52,7 @@ export function hasOwnCode(text: string, set: readonly string[]): boolean {
   return namesOwnCode(plain.value);
 }
 
-/** Files of the same name are told apart by numbers. */
+/** Numbers duplicate file names. */
 function freeName(name: string, taken: ReadonlyMap<string, string>): string {
   const names = [...taken.values()];
   for (let number = 2, free = name; ; number++) {

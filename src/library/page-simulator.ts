@@ -1,11 +1,13 @@
-/** The simulator for a page that is written here. */
 import type { PageScenario, PageScene, PageSimulator } from "../../reports/page/simulator.ts";
 import { pageParts } from "../bundle/page-parts.ts";
 
-/** Stands in the place of the film. */
+/** Shown instead of the animation. */
 export const NO_FILM_OF_OWN_CODE = "This page has no animation: its scenario uses custom code, which pages do not run.";
 
-/** The simulator with its scenario; where there is none, why. @param scenario or why there is none; `undefined`: no word of it */
+/**
+ * The embedded simulator with its scenario, or the reason why there is none.
+ * @param scenario a string is such a reason; `undefined` omits the simulator silently
+ */
 export async function pageSimulator(
   scenario: PageScenario | string | undefined,
   scenes: readonly PageScene[] = [],

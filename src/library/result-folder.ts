@@ -1,4 +1,4 @@
-/** The folder that holds what a run wrote: complete or not there at all. */
+/** Writes a run's result folder atomically. */
 import {
   chmodSync,
   existsSync,
@@ -28,22 +28,22 @@ import { CHART_FILES } from "./page-files.ts";
 import { systemReason } from "./system-reason.ts";
 import { unlessFailing } from "./unless-failing.ts";
 
-/** A folder that results cannot go to. The message is a sentence. */
+/** The result folder is unusable. The message is a full sentence. */
 export class FolderError extends Error {
   override readonly name = "FolderError";
 }
 
-/** A folder in the making, next to where it will stand. */
+/** A temporary folder next to the target. */
 export interface Draft {
   readonly target: string;
   readonly temporary: string;
-  /** What killed runs had left behind here and is gone now: names of folders. */
+  /** Names of the leftover folders of killed runs that were removed. */
   readonly cleared: readonly string[];
 }
 
 /**
- * Reserves a result folder before the work begins, and clears up after runs to the same place that were killed.
- * @throws {FolderError} where nothing can be written there, or where it holds anything but results
+ * Reserves a result folder before the run, and removes leftovers of killed runs.
+ * @throws {FolderError} if it is not writable or holds anything but results
  */
 export function reserve(folder: string): Draft {
   if (folder === "") throw new FolderError("Results need a folder: its name is empty.");
@@ -53,16 +53,19 @@ export function reserve(folder: string): Draft {
   });
 }
 
-/** Puts a finished result folder in its place, in the stead of an older one. @throws {FolderError} */
+/**
+ * Writes the files and moves the folder into place, replacing older results.
+ * @throws {FolderError}
+ */
 export function publish({ target, temporary }: Draft, files: FolderFiles): void {
   const older = `${temporary}${OLDER}`;
   try {
     write(temporary, files);
-    chmodSync(temporary, 0o777 & ~process.umask()); // drafts are private, results are as other files
+    chmodSync(temporary, 0o777 & ~process.umask()); // Temporary folders are private; results get normal permissions.
     if (existsSync(target)) renameSync(target, older);
     renameSync(temporary, target);
     rmSync(older, { recursive: true, force: true });
-    rmSync(join(target, OWNER_FILE), { force: true }); // last: until then it says whose leftovers these are
+    rmSync(join(target, OWNER_FILE), { force: true }); // Removed last, since it identifies the owner of leftovers.
   } catch (error) {
     if (existsSync(older) && !existsSync(target)) renameSync(older, target);
     throw new FolderError(`Results could not be written to ${target}: ${systemReason(error)}.`);
@@ -70,8 +73,8 @@ export function publish({ target, temporary }: Draft, files: FolderFiles): void 
 }
 
 /**
- * Replaces the page and the pictures of a result folder, each file whole; nothing else in the folder is touched.
- * @param files what there is now; older pictures that are not among them go
+ * Replaces only the page and charts of a result folder, each file atomically.
+ * @param files the new files; older charts not among them are deleted
  * @throws {FolderError}
  */
 export function replacePage(folder: string, files: FolderFiles): void {
@@ -90,12 +93,15 @@ export function replacePage(folder: string, files: FolderFiles): void {
   }
 }
 
-/** Removes what is left of a draft. */
+/** Removes a staging folder. */
 export function discard({ temporary }: Draft): void {
   rmSync(temporary, { recursive: true, force: true });
 }
 
-/** A draft beside a folder, what killed runs left there gone. @param check throws where there must be none */
+/**
+ * Removes leftovers and creates a staging folder.
+ * @param check throws if the target is unusable
+ */
 function drafted(folder: string, check: (target: string) => void = () => {}): Draft {
   try {
     const target = linkedPlace(folder);
@@ -119,12 +125,12 @@ function write(folder: string, files: FolderFiles): void {
   }
 }
 
-/** Why results must not take the place of what is there, or nothing. */
+/** The reason why the target must not be overwritten, if any. */
 function obstacleAt(target: string): string | undefined {
   const found = statSync(target, { throwIfNoEntry: false });
   if (found === undefined) return undefined;
   if (!found.isDirectory()) return "it is a file";
-  // Without a manifest, a scenario.yaml or a report.html is somebody's own.
+  // Without a manifest, a scenario.yaml or report.html belongs to the user.
   const written = [...ALWAYS_THERE, ...SOMETIMES_THERE, MANIFEST_FILE, REPORT_FILE, ...CHART_FILES];
   const ours = new Set([OWNER_FILE, ...(isOfRun(target) ? [...written, ...namedIn(target)] : [])]);
   const foreign = filesIn(target).filter((path) => !ours.has(path));
@@ -134,18 +140,18 @@ function obstacleAt(target: string): string | undefined {
   return undefined;
 }
 
-/** Whether a folder has the manifest of a run, of whatever version. */
+/** Whether a folder has a run manifest of any version. */
 function isOfRun(target: string): boolean {
   return unlessFailing(() => JSON.parse(readFileSync(join(target, MANIFEST_FILE), "utf8")).kind) === "run";
 }
 
-/** The copies of inputs and the traces that a folder's manifest names: other files there are somebody's own. */
+/** Input copies and traces listed in the manifest. Other files belong to the user. */
 function namedIn(target: string): readonly string[] {
   if (![INPUTS_FOLDER, TRACE_FOLDER].some((folder) => existsSync(join(target, folder)))) return [];
   return unlessFailing(() => Object.keys(readManifest(target).contents)) ?? [];
 }
 
-/** Every file below a folder, by its path from there, and every folder that holds none. */
+/** Relative paths of all files and empty folders below a folder. */
 function filesIn(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     if (!entry.isDirectory()) return [entry.name];

@@ -1,4 +1,4 @@
-/** Runs from a checkpoint: on from there, or afresh where another version wrote it. */
+/** Resumes a run from a checkpoint, or restarts it if another version wrote the checkpoint. */
 import { readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { stringify } from "yaml";
@@ -14,13 +14,12 @@ import type { Request } from "./command.ts";
 import { type OpenedRun, openRun, part, RunError } from "./opened-run.ts";
 import { type Opened, openScenarioText, sentencesOf } from "./scenario-file.ts";
 
-/** A run that has a checkpoint. */
 type ResumedRun = OpenedRun & { readonly checkpoint: Checkpoint };
 
 /**
- * A run that goes on from its checkpoint; where something is changed, it goes on otherwise.
- * @param request its file is a checkpoint, or a result folder that holds one
- * @param isFresh whether the time before the checkpoint need not be what it was: any version's checkpoint will do
+ * Opens a run to resume from its checkpoint. Changed settings fork the run there.
+ * @param request its file is a checkpoint, or a result folder with one
+ * @param isFresh accept any version's checkpoint: the part before it need not be reproduced
  * @throws {RunError | CheckpointError | StoreError}
  */
 export function resumedRun(request: Request, isFresh = false): ResumedRun {
@@ -39,12 +38,12 @@ export function resumedRun(request: Request, isFresh = false): ResumedRun {
   const last = run.parts.at(-1)!;
   const text = checkpoint.history.at(-1)!.scenario;
   const forked = part(checkpoint.atUs, { ...changes, file: last.request.file }, text);
-  // Where the run was forked at this very instant already, the new settings take the place of those.
+  // The new settings replace an earlier fork at the same instant.
   const before = run.parts.filter(({ fromUs }) => fromUs < checkpoint.atUs);
   return { ...run, parts: [...before, forked] };
 }
 
-/** @throws {RunError} where a version wrote a checkpoint whose results are others, or not known here */
+/** @throws {RunError} if the checkpoint's version is newer or gives different results */
 function checkVersion(file: string, version: string): void {
   if (!isNewer(version) && changesSince(version).length === 0) return;
   throw new RunError([
@@ -53,7 +52,7 @@ function checkVersion(file: string, version: string): void {
   ]);
 }
 
-/** The run with its scenario as it was given, where that is known: this version's defaults then take the place of older ones. */
+/** Uses the original scenario if available, so that this version's defaults replace older ones. */
 function begunAfresh(file: string, run: ResumedRun): ResumedRun {
   const { checkpoint, parts } = run;
   const given = scenarioAsGiven(file, checkpoint);
@@ -73,11 +72,10 @@ function begunAfresh(file: string, run: ResumedRun): ResumedRun {
 }
 
 /**
- * The scenario of a checkpoint as it was given, with its seed, changes and inputs; what these leave out has this version's
- * defaults. `undefined` where only the settings of then are known, each default filled in: of a run that was forked or
- * resumed, and of a checkpoint without its result folder.
+ * A checkpoint's original scenario with its seed, overrides and inputs, completed by this version's defaults. `undefined` if only the
+ * resolved settings are known: for forked or resumed runs, and checkpoints without their result folder.
  * @param path the checkpoint, or its result folder
- * @throws {StoreError} where the folder's copy of the scenario is not as it was written
+ * @throws {StoreError} if the folder's copy of the scenario was modified
  */
 function scenarioAsGiven(path: string, { history }: Checkpoint): Opened | undefined {
   const folder = statSync(path).isDirectory() ? path : dirname(path);
@@ -91,7 +89,7 @@ function scenarioAsGiven(path: string, { history }: Checkpoint): Opened | undefi
   return openScenarioText(text, { file: join(folder, SCENARIO_FILE), seed: manifest.seed, set });
 }
 
-/** The manifest that vouches for a checkpoint; `undefined` where none does. */
+/** The manifest that lists this checkpoint's hash, if any. */
 function manifestBeside(path: string, folder: string): Manifest | undefined {
   try {
     const manifest = readManifest(folder);

@@ -1,22 +1,25 @@
-/** The files of a run's result folder: programs and the command line write the same ones. */
+/** Builds the files of a run's result folder, for both the API and the command line. */
 import { relative, sep } from "node:path";
 import { filesOf, type Kept } from "../experiment/store/folder-files.ts";
 import type { FolderFiles } from "../experiment/store/layout.ts";
 import { linkedPlace } from "./make-folder.ts";
 import { type PageOptions, pageFilesOf } from "./page-files.ts";
 
-/** Everything that the folder holds, the page included. @param folder where it will stand */
+/**
+ * All files of the result folder, including the page.
+ * @param folder where they will be written
+ */
 export async function runFilesOf(kept: Kept, folder: string, options?: PageOptions): Promise<FolderFiles> {
   const placed = placedIn(kept, folder);
   return { ...filesOf(placed), ...(await pageFilesOf(placed, options)) };
 }
 
-/** The same with names from the folder for files that are too large to be copied: it may be moved with them, and given to others. */
+/** Makes paths of inputs too large to copy relative to the folder, so that both can be moved or shared together. */
 function placedIn(kept: Kept, folder: string): Kept {
   const left = kept.manifest.files.filter(({ copy }) => copy === null).map(({ path }) => path);
   if (left.length === 0) return kept;
   const names = new Map(left.map((path) => [path, relative(linkedPlace(folder), path).split(sep).join("/")]));
-  // In JSON, and in quotes of YAML, backslashes of Windows are doubled.
+  // Windows backslashes are doubled in JSON and in quoted YAML.
   const inText = (text: string) =>
     [...names]
       .sort(([a], [b]) => b.length - a.length)

@@ -1,4 +1,4 @@
-/** Runs for programs. */
+/** Public API for a single run. */
 import type { Kept } from "../experiment/store/folder-files.ts";
 import { keptRun } from "./kept-run.ts";
 import { type LoadedScenario, required, settingUp } from "./load-scenario.ts";
@@ -7,23 +7,23 @@ import { changesOf, type GivenProtocols } from "./own-module/given.ts";
 import { openScenarioText } from "./scenario-file.ts";
 import { simulation, toTheEnd } from "./simulation.ts";
 
-/** A run: the result, the tables of its nodes and its course, and what it takes to run it again. */
+/** A finished run: its result, node and time-series tables, and everything needed to reproduce it. */
 export type Run = Kept;
 
-/** What a caller may ask of a run. */
+/** Options of {@link run}. */
 export interface RunOptions {
-  /** Is told, now and then, what share of the run is done: 0 … 1. It cannot change the run. */
+  /** Called periodically with the fraction done, 0 … 1. It cannot affect the run. */
   readonly onProgress?: (done: number) => void;
-  /** Whether protocols are watched for what must hold in every run: see `violations` of each one's result. */
+  /** Whether to check protocol invariants; see `violations` in each protocol's result. */
   readonly isChecked?: boolean;
-  /** Protocols of your own, to run beside the scenario's, with their defaults; `loadScenario` takes them with settings. */
+  /** Custom protocols to run alongside the scenario's, with their defaults. To give them settings, use `loadScenario`. */
   readonly protocols?: GivenProtocols;
 }
 
 /**
- * Runs every protocol of a scenario in the same world. The same scenario, seed and version give the same digests on every
- * machine. It does not come back before it is done: a program that has other things to do calls it in a worker thread.
- * @throws {ScenarioError} where no world can be built from settings that are right each by itself
+ * Runs every protocol of a scenario in the same world. The same scenario, seed and version give the same digests on every machine. The call
+ * blocks; use a worker thread to stay responsive.
+ * @throws {ScenarioError} if individually valid settings cannot be combined into a world
  */
 export function run(scenario: LoadedScenario, { onProgress, isChecked, protocols }: RunOptions = {}): Run {
   const loaded = protocols === undefined ? scenario : withProtocols(scenario, protocols);

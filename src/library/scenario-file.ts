@@ -1,4 +1,4 @@
-/** Scenario files from the disk, checked as far as a world can be built from them. */
+/** Reads and validates scenario files and the files that they reference. */
 import { createHash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
@@ -34,13 +34,13 @@ import { systemReason } from "./system-reason.ts";
 
 loadModulesBy(loadModule);
 
-/** A file that a scenario names, read. */
+/** A referenced file that has been read. */
 export interface OpenedFile extends FileReference {
-  /** Of its bytes, hexadecimal. */
+  /** Hexadecimal hash of its bytes. */
   readonly sha256: string;
 }
 
-/** A scenario with the files that it names. */
+/** A scenario with its referenced files. */
 export interface OpenedScenario {
   readonly ok: true;
   readonly scenario: Scenario;
@@ -48,16 +48,16 @@ export interface OpenedScenario {
   readonly files: readonly OpenedFile[];
 }
 
-/** A scenario with the files that it names, or everything wrong with it. */
+/** An opened scenario, or all its problems. */
 export type Opened = OpenedScenario | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
-/** Reads and checks a scenario file and the files that it names. */
+/** Reads and validates a scenario file and its referenced files. */
 export function openScenario(request: Request): Opened {
   const read = readScenario(request.file);
   return read.ok ? openScenarioText(read.bytes, request) : read;
 }
 
-/** The bytes of a scenario file. */
+/** Reads the bytes of a scenario file. */
 export function readScenario(
   file: string,
 ): { readonly ok: true; readonly bytes: Buffer } | Extract<Opened, { readonly ok: false }> {
@@ -69,13 +69,16 @@ export function readScenario(
   return refused(problemAt(place, [], { expected: "a scenario file", ...hint }, read.reason));
 }
 
-/** The same for a scenario that has been read: `request.file` is what messages call it, and stands where it would. */
+/** Like {@link openScenario}, for text in memory. `request.file` names it in messages and anchors relative paths. */
 export function openScenarioText(input: string | Uint8Array, request: Request): Opened {
   const { file, set, seed } = request;
   return openLoaded(parseScenario(input, { file, set, ...(seed !== undefined && { seed }) }), request);
 }
 
-/** Reads the files that a loaded scenario names. @param read gives a file's content; it may remember files */
+/**
+ * Reads the files that a parsed scenario references.
+ * @param read returns a file's content, and may cache it
+ */
 export function openLoaded(loaded: LoadResult, request: Request, read: ReadFile = readNamed): Opened {
   if (!loaded.ok) return loaded;
   const { scenario } = loaded;
@@ -136,7 +139,7 @@ function textsOf(texts: ReadonlyMap<string, string | LogText>, files: readonly O
   return Object.assign(text, { long, encoded });
 }
 
-/** Gives a file's text and the hash of its bytes, or why it cannot be read. */
+/** Returns a file's text and hash, or the reason why it is unreadable. */
 export type ReadFile = (
   absolute: string,
 ) => { readonly text: string | LogText; readonly sha256: string } | { readonly reason: string };
@@ -160,21 +163,21 @@ export const readNamed: ReadFile = (absolute) => {
   return { text, sha256: networkHash(absolute, text) ?? createHash("sha256").update(read.bytes).digest("hex") };
 };
 
-/** A scenario from which a world can be built, and what a run of it would warn about before it begins. */
+/** A scenario whose world can be built, with its pre-run warnings; or all its problems. */
 export type Checked =
   | (OpenedScenario & {
       readonly warnings: readonly string[];
-      /** Who is there, where a file says so. */
+      /** Summary of the site's nodes, if they come from a file. */
       readonly site: string | undefined;
     })
   | Extract<Opened, { readonly ok: false }>;
 
-/** Parts of a scenario that a single run leaves aside. */
+/** The sections of a scenario that a single run ignores. */
 export function leftAside(scenario: Scenario): readonly string[] {
   return (["sweep", "repeat"] as const).filter((part) => scenario[part] !== undefined);
 }
 
-/** The same as {@link openScenario}, and everything that building the world finds. */
+/** Like {@link openScenario}, but also builds the world and reports its problems. */
 export function checkScenario(request: Request): Checked {
   const opened = openScenario(request);
   if (!opened.ok) return opened;
@@ -186,7 +189,7 @@ export function checkScenario(request: Request): Checked {
   }
 }
 
-/** What keeps a scenario from becoming a world, or a run from its end, at its place in a file. Other errors are thrown on. */
+/** Converts a setup error, or an error in user code, to a problem with a source location. Rethrows other errors. */
 export function setupProblem(request: Request, scenario: Scenario, error: unknown): ScenarioProblem {
   if (error instanceof SetupError) return problemOf(request, scenario, error.path, error);
   const uses = ownUsesIn(scenario.settings);
@@ -196,13 +199,13 @@ export function setupProblem(request: Request, scenario: Scenario, error: unknow
   const expected = "code that runs without an error";
   const place = faultIn(error);
   if (place !== undefined) return problemAt({ ...place, file: shownPath(place.file) }, [], { expected }, found);
-  // Such as a wrong value that was returned.
+  // For example, an invalid return value.
   const names = [...new Set(uses.map(({ name }) => name))].join(", ");
   const hint = `it names no line of your code (${names}); if the scenario fails without that code too, please report it`;
   return problemOf(request, scenario, first.path, { found, expected, hint });
 }
 
-/** The problems as lines for people. */
+/** Formats each problem as a line of text. */
 export function sentencesOf(problems: readonly ScenarioProblem[]): readonly string[] {
   return problems.map(formatProblem);
 }
@@ -213,7 +216,7 @@ interface Finding {
   readonly hint?: string | undefined;
 }
 
-/** A finding at the place that says the setting: an override, or the nearest place in the file. */
+/** Locates a finding at the override that sets the value, or else at the nearest position in the file. */
 function problemOf(
   request: Request,
   scenario: Scenario,

@@ -1,4 +1,4 @@
-/** Files that a scenario names, settled once before anything is built: how a log is written, and meshes as plain tables. */
+/** Resolves a scenario's input files before building: detects the log format and converts mesh exports to plain tables. */
 import { SettingError } from "../../sim/base/setting-error.ts";
 import { LogError } from "../files/log/log-error.ts";
 import { settle } from "../files/log/settle.ts";
@@ -16,13 +16,13 @@ import { deepFreeze, type Scenario, type Settings } from "../scenario/resolved.t
 
 type CsvSettings = Extract<Scenario["settings"]["sensor"], { readonly kind: "csv" }>;
 
-/** Formats found, by file and settings: a sweep opens the same log thousands of times. */
+/** Cache by file and settings: a sweep opens the same log thousands of times. */
 const found = new Map<string, TableFormat | undefined>();
 const MOST_FOUND = 64;
 
 /**
- * The scenario with `sensor.format`, as if its author had written it; the same where there is nothing to find out.
- * @throws SettingError where the log cannot be read, or leaves open how
+ * Fills in `sensor.format` from the log, if it is needed and missing.
+ * @throws SettingError if the log is unreadable or its format ambiguous
  */
 export function settledScenario(
   scenario: Scenario,
@@ -49,7 +49,7 @@ export function settledScenario(
   });
 }
 
-/** In a scenario there are no options: `init` takes them, and writes what follows from them. */
+/** A log error may suggest flags, which belong to `init` and not to scenarios. */
 function inScenario({ path, sentences }: LogError): SettingError {
   const [cause, cure] = sentences;
   const where = cure.includes("--") ? " These are options of resonance init, which writes sensor.format." : "";
@@ -61,7 +61,7 @@ function inScenario({ path, sentences }: LogError): SettingError {
   });
 }
 
-/** `undefined` where the log is none of a known form, and yet each of its cells can be read by itself. */
+/** `undefined` if the format is unknown but every cell can be parsed on its own. */
 function formatOf({ file, timestamp, value, node }: CsvSettings, log: LogText): TableFormat | undefined {
   try {
     return settle(log, baseName(file), { timestamp, value, node: node ?? null, metric: null }).format;
@@ -77,10 +77,10 @@ function formatOf({ file, timestamp, value, node }: CsvSettings, log: LogText): 
 }
 
 /**
- * Nodes of the topology have the names that the placement's file gives them, where one knows them by numbers alone.
- * @param textOf of a file, as the scenario writes its path; `undefined` where it is no text
- * @returns the texts that change, by path
- * @throws SettingError where a file is one of a known program, and cannot be used
+ * Converts mesh exports to plain tables. Topology nodes known only by number get their names from the placement file.
+ * @param textOf a file's text by its scenario path; `undefined` if it is not text
+ * @returns the changed texts, by path
+ * @throws SettingError if a known program's export is unusable
  */
 export function settledMeshes(
   { nodes, topology }: Settings,

@@ -1,7 +1,7 @@
-/** Paths in what people pass on: they tell nothing of the machine, such as the name of its user. */
+/** Shortens paths in shareable output, so that they reveal nothing about the machine, such as the user name. */
 import { basename, isAbsolute, relative, sep } from "node:path";
 
-/** A path as others may read it: from the folder in which one works, where it is below that; else a whole path's last name. */
+/** Makes an absolute path relative to the working directory if it is below it; otherwise keeps only the base name. */
 export function shownPath(path: string): string {
   if (!isAbsolute(path)) return path;
   const below = relative(process.cwd(), path);
@@ -9,9 +9,9 @@ export function shownPath(path: string): string {
   return isBelow ? below.split(sep).join("/") : basename(path);
 }
 
-/** A text with whole paths of these files as others may read them. */
+/** Replaces the given absolute paths in a text by their display form. */
 export function withShownPaths(text: string, absolute: readonly string[]): string {
-  // The longest first: one may be the beginning of another.
+  // Longest first, since one may be a prefix of another.
   const paths = [...absolute].sort((a, b) => b.length - a.length);
   return paths.reduce((shown, path) => shown.replaceAll(path, shownPath(path)), text);
 }

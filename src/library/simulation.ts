@@ -1,4 +1,4 @@
-/** From a run's settings to what it gives: the one path that the command line and programs take. */
+/** Executes an opened run. Shared by the command line and the API. */
 import type { Built } from "../experiment/build/build.ts";
 import { type Checkpoint, verify } from "../experiment/checkpoint/checkpoint.ts";
 import { buildForked } from "../experiment/checkpoint/forked.ts";
@@ -8,35 +8,37 @@ import type { Instruments } from "../experiment/trace/instruments.ts";
 import { VERSION } from "../experiment/version.ts";
 import { forksOf, type OpenedRun, RunError, textOf } from "./opened-run.ts";
 
-/** What is wanted besides the result. None of it can change the run. */
+/** Optional outputs and checks. None affects the run. */
 export interface SimulationOptions {
   readonly tables?: boolean;
   /** Trace and profile. */
   readonly instruments?: Instruments;
-  /** Whether protocols are watched for what must hold in every run. */
+  /** Whether to check protocol invariants. */
   readonly isChecked?: boolean | undefined;
-  /** µs of the run at which a checkpoint is wanted. */
+  /** Simulated time at which to take a checkpoint. */
   readonly saveAtUs?: number | undefined;
 }
 
-/** Where a run stood at an instant. */
+/** A run's state digests at one instant. */
 export type Saved = Pick<Checkpoint, "atUs" | "digests">;
 
-/** What a run gave. */
 export interface Simulated extends RunOutput {
-  /** For the checkpoint that is wanted, where one is. */
+  /** State for the checkpoint, if one was requested. */
   readonly saved: Saved | undefined;
   /** Trace files by protocol. */
   readonly traces: Instruments["traces"];
 }
 
-/** The world and the protocols of a run. @throws SetupError where settings cannot be satisfied together */
+/**
+ * Builds a run's world and protocols.
+ * @throws SetupError if settings conflict
+ */
 export function builtOf(run: OpenedRun): Built {
   return buildForked(run.parts[0].opened.scenario, textOf(run), forksOf(run));
 }
 
 /**
- * Runs in small steps: a caller can show progress, or stop, between them. The first builds the world.
+ * Runs in small steps, between which the caller can show progress or stop. The first step builds the world.
  * @throws {RunError | CheckpointError | SetupError}
  */
 export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Generator<Progress, Simulated> {
@@ -55,7 +57,7 @@ export function* simulation(run: OpenedRun, options: SimulationOptions = {}): Ge
   return { ...output, saved, traces: instruments?.traces ?? [] };
 }
 
-/** A run that goes on from a checkpoint must come to it. What begins afresh comes to it with digests of its own. */
+/** A resumed run must reproduce its checkpoint's digests; a fresh restart records new ones. */
 function marksOfCheckpoint({ asked, checkpoint }: OpenedRun, saveAtUs: number | undefined): readonly Mark[] {
   if (asked.verb !== "resume" || checkpoint === undefined) return [];
   if (saveAtUs !== undefined && saveAtUs < checkpoint.atUs) {
@@ -66,7 +68,7 @@ function marksOfCheckpoint({ asked, checkpoint }: OpenedRun, saveAtUs: number | 
   return [{ atUs: checkpoint.atUs, reached }];
 }
 
-/** Takes all steps of some work, and gives what it comes to. */
+/** Runs a generator to completion and returns its result. */
 export function toTheEnd<Step, End>(steps: Generator<Step, End>, onStep: (step: Step) => void): End {
   let step = steps.next();
   for (; !step.done; step = steps.next()) onStep(step.value);

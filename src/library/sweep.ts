@@ -1,4 +1,4 @@
-/** Sweeps for programs. */
+/** Public API for parameter sweeps. */
 import { QuestionError } from "../experiment/explain/explain.ts";
 import { inFolder } from "./in-folder.ts";
 import { changesOf, type GivenProtocols } from "./own-module/given.ts";
@@ -9,40 +9,40 @@ import type { StudyResult } from "./sweep/told-study.ts";
 export interface SweepOptions {
   /** Settings to vary or to change: "protocols.resonance.threshold=0.05,0.1", "duration=2 h". */
   readonly set?: readonly string[] | undefined;
-  /** Protocols of your own, by their names in the scenario and in `set`; each is the default export of its file. */
+  /** Custom protocols, by their names in the scenario and in `set`. Each is the default export of its file. */
   readonly protocols?: GivenProtocols | undefined;
-  /** The first seed, in the stead of the scenario's. */
+  /** The first seed, overriding the scenario's. */
   readonly seed?: string | undefined;
-  /** Number of worlds; left out: the scenario's `repeat`, or 1. */
+  /** Number of seeds; default: the scenario's `repeat`, or 1. */
   readonly seeds?: number | undefined;
-  /** Ends it as soon as the verdict is certain, after `seeds` worlds at the latest (100 unless given). */
+  /** Stop as soon as the conclusion is certain, or after `seeds` seeds (default 100). */
   readonly until?: "certain" | undefined;
-  /** Whether to find out what would turn the verdict. */
+  /** Whether to search for changes that reverse the conclusion. */
   readonly flip?: boolean | undefined;
-  /** Whether to find out what common faults do to the best protocols. */
+  /** Whether to test the best protocols under common faults. */
   readonly faults?: boolean | undefined;
-  /** Simulations at a time, each in a thread of its own; left out: one for each core. */
+  /** Number of worker threads; default: one per core. */
   readonly workers?: number | undefined;
-  /** Folder for results and page; a sweep that it holds is continued. Left out: nothing is kept. */
+  /** Folder for results and page; a sweep stored there is resumed. By default nothing is saved. */
   readonly out?: string | undefined;
-  /** Whether the files that the scenario names travel with the page. */
+  /** Whether to include the scenario's input files with the page. */
   readonly withLog?: boolean | undefined;
-  /** Is told after each simulation how far the sweep is. */
+  /** Called after each simulation. */
   readonly onProgress?: ((progress: SweepProgress) => void) | undefined;
-  /** Is told what the command says on the way, a sentence at a time: a first look, what failed, what became of older results. */
+  /** Called with each status message of the command: preliminary results, failures, reuse of older results. */
   readonly onNote?: ((sentence: string) => void) | undefined;
-  /** Ends the threads. What is finished stays in `out`, and the same call goes on from there. */
+  /** Stops the workers. Finished runs stay in `out`, and the same call resumes from them. */
   readonly signal?: AbortSignal | undefined;
 }
 
 /**
- * Runs a scenario with many settings and seeds, in threads, and judges who is better: what `resonance sweep --json` prints. Bounds
- * without end are `Infinity`, where JSON has `null`.
+ * Runs a scenario over many settings and seeds in worker threads, and compares the protocols. Returns what `resonance sweep --json` prints,
+ * but with `Infinity` instead of `null` for open bounds.
  * @param file the scenario's path
- * @throws {ScenarioError} with everything that is wrong with the scenario, or with `set`
- * @throws {FolderError} where `out` takes no results
- * @throws {QuestionError} where another option is wrong
- * @throws the signal's reason, once it is aborted
+ * @throws {ScenarioError} with all problems in the scenario or `set`
+ * @throws {FolderError} if `out` is unusable
+ * @throws {QuestionError} if another option is invalid
+ * @throws the signal's reason when aborted
  */
 export async function sweep(file: string, options: SweepOptions = {}): Promise<StudyResult> {
   const { set = [], seed, seeds, until, flip = false, faults = false, out, withLog, signal } = options;
@@ -51,7 +51,7 @@ export async function sweep(file: string, options: SweepOptions = {}): Promise<S
     if (!(Number.isInteger(value) && value >= 1))
       throw new QuestionError(`${name} has to be a whole number of at least 1.`);
   }
-  // Programs that sweep nothing need not wait for these.
+  // Loaded lazily, so that programs without sweeps start faster.
   const { swept, withFaults } = await import("./sweep/swept.ts");
   const { resultOf, toldOf } = await import("./sweep/told-study.ts");
   const { writePageOrTell } = await import("./sweep/write-page.ts");

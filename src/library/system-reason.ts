@@ -1,4 +1,4 @@
-/** The system's words for a file operation that failed: "no such file or directory". */
+/** The operating system's message for a failed file operation: "no such file or directory". */
 export function systemReason(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException;
   if (code === "EISDIR") return "it is a folder";

@@ -1,24 +1,24 @@
 /**
- * Threads that can be ended at any time. Node itself can crash where a thread is ended, or the process, while the thread still loads
- * its program: this is waited for.
+ * Worker threads that are safe to terminate. Node can crash if a thread or the process ends while the thread is loading code, so
+ * termination waits for that.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Worker, workerData } from "node:worker_threads";
 
-/** Between two looks, and after how long a thread is ended in any case, ms. Own choices. */
+/** Polling interval, and the time after which a thread is terminated regardless. Our choices. */
 const LOOK_MS = 5;
 const PATIENCE_MS = 10_000;
-/** What a thread says in the memory that it shares. */
+/** Thread states, in shared memory. */
 const LOADING = 0;
 const READY = 1;
 
 const living = new Set<Worker>();
-/** Threads that nobody has asked for yet, by program. */
+/** Prestarted, unclaimed threads by program. */
 const early = new Map<string, Set<Worker>>();
 
 /**
- * Begins a thread before its job is known, so that another core loads its program meanwhile: {@link beginThread} gives it. Where nobody
- * asks for it, it keeps nobody waiting.
+ * Starts a thread before its job is known, so that another core loads its code meanwhile. {@link beginThread} claims it. An unclaimed
+ * thread does not keep the process alive.
  */
 export function beginThreadEarly(program: URL): void {
   const worker = begun(program);
@@ -29,7 +29,7 @@ export function beginThreadEarly(program: URL): void {
   worker.once("error", () => waiting.delete(worker));
 }
 
-/** A thread of a program: one that was begun early, or a new one. Its program has to say when it is loaded: {@link nowLoading}. */
+/** Returns a prestarted or new thread. Its program must call {@link nowLoading} once loaded. */
 export function beginThread(program: URL): Worker {
   const [worker] = early.get(program.href) ?? [];
   if (worker === undefined) return begun(program);
@@ -53,13 +53,13 @@ function begun(program: URL): Worker {
   return worker;
 }
 
-/** Says in a thread whether it is loading code. */
+/** Called in a worker thread to signal whether it is loading code. */
 export function nowLoading(isLoading: boolean): void {
   const { state } = (workerData ?? {}) as { readonly state?: Int32Array };
   if (state !== undefined) Atomics.store(state, 0, isLoading ? LOADING : READY);
 }
 
-/** Ends all threads, so that the process can. */
+/** Terminates all threads, so that the process can exit. */
 export async function endThreads(): Promise<void> {
   await Promise.all([...living].map((worker) => worker.terminate()));
 }

@@ -1,4 +1,4 @@
-/** What a reading gives, or `undefined` where it fails: for files and texts that may be missing or damaged. */
+/** Returns `read()`, or `undefined` if it throws. For files and texts that may be missing or damaged. */
 export function unlessFailing<A>(read: () => A): A | undefined {
   try {
     return read();

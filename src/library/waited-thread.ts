@@ -1,4 +1,4 @@
-/** Asynchronous work for a caller that cannot await: a thread of its own does it, and the caller blocks until it is done. */
+/** Runs asynchronous work for a caller that cannot await: a worker thread does it while the caller blocks. */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker, workerData } from "node:worker_threads";
 
 interface Waited<Job> {
@@ -10,7 +10,10 @@ interface Waited<Job> {
 
 type Told<Answer> = { readonly answer: Answer } | { readonly fault: string };
 
-/** @throws Error with the stack of what the thread did not catch */
+/**
+ * Runs a job in a new thread and blocks until it is done.
+ * @throws Error with the stack of an exception in the thread
+ */
 export function waitedFor<Job, Answer>(program: URL, job: Job): Answer {
   const { port1: here, port2: port } = new MessageChannel();
   const isDone = new Int32Array(new SharedArrayBuffer(4));
@@ -24,8 +27,8 @@ export function waitedFor<Job, Answer>(program: URL, job: Job): Answer {
 }
 
 /**
- * The side of the thread.
- * @param memoryOf what of the answer is handed over instead of copied
+ * Worker side: runs the job and wakes the caller.
+ * @param memoryOf buffers of the answer to transfer instead of copying
  */
 export async function answerWaiting<Job, Answer>(
   work: (job: Job) => Promise<Answer>,

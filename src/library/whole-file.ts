@@ -1,18 +1,18 @@
-/** Files that are written piece by piece, and are there whole or not at all. */
+/** Atomic, streaming file writes. */
 import { open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import { threadId } from "node:worker_threads";
 import { makeFolder } from "./make-folder.ts";
 import { systemReason } from "./system-reason.ts";
 
-/** A file that could not be written. The message is a sentence. */
+/** A file could not be written. The message is a full sentence. */
 export class FileError extends Error {
   override readonly name = "FileError";
 }
 
 /**
- * Writes pieces to a file beside the one wanted, which then takes its place.
- * @param signal ends it: what was there before stays
+ * Writes pieces to a temporary file, then renames it to `file`.
+ * @param signal aborts, leaving any existing file unchanged
  * @throws {FileError}
  */
 export async function writeWhole(
@@ -37,6 +37,6 @@ export async function writeWhole(
     if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
     throw new FileError(`${file} could not be written: ${systemReason(error)}.`);
   } finally {
-    await rm(part, { force: true }).catch(() => {}); // the error that matters is on its way
+    await rm(part, { force: true }).catch(() => {}); // Do not mask the original error.
   }
 }

@@ -1,8 +1,8 @@
-/** Makes elements, and notices when their surroundings change. Users' text goes in as text, never as markup. */
+/** DOM helpers. User text is always inserted as text, never as markup. */
 
 type Attributes = { readonly [name: string]: string };
 
-/** @param children texts or elements */
+/** Creates an element. */
 export function make<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   attributes: Attributes = {},
@@ -14,12 +14,12 @@ export function make<Tag extends keyof HTMLElementTagNameMap>(
   return element;
 }
 
-/** Changes an element's text only where it differs: screen readers say each change. */
+/** Sets an element's text only if it differs, since screen readers announce every change. */
 export function say(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }
 
-/** A button that does something when it is clicked. */
+/** Creates a button with a click handler. */
 export function button(text: string, act: () => void, attributes: Attributes = {}): HTMLButtonElement {
   const made = make("button", { type: "button", ...attributes }, text);
   made.addEventListener("click", () => act());
@@ -28,7 +28,7 @@ export function button(text: string, act: () => void, attributes: Attributes = {
 
 const worn = new Set<string>();
 
-/** Adds a style sheet to the page, once. Made by a script, it needs no permission of the page's policy. */
+/** Adds a style sheet once. A constructed sheet is not subject to the page's content security policy. */
 export function dress(style: string): void {
   if (worn.has(style)) return;
   worn.add(style);
@@ -37,7 +37,7 @@ export function dress(style: string): void {
   document.adoptedStyleSheets.push(sheet);
 }
 
-/** Hears when a film's place has another size, or its page other colours. */
+/** Calls `listener` when the element is resized or the colour scheme changes. */
 export function onOtherSurroundings(place: HTMLElement, hear: () => void, signal: AbortSignal): void {
   const resized = new ResizeObserver(hear);
   resized.observe(place);

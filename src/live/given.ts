@@ -1,34 +1,32 @@
-/** Files that somebody gave to a page, and how a log was understood. */
 import type { Wishes } from "../files/log/wishes.ts";
 
-/** A log that somebody gave to a page. */
 export interface GivenLog extends GivenText {
-  /** What the log leaves open, as the options of `resonance inspect` settle it. */
+  /** Parsing options, as for `resonance inspect`. */
   readonly wishes: Wishes;
 }
 
-/** A file that somebody gave to a page, read. */
+/** A text file that the user gave to the page. */
 export interface GivenText {
   readonly name: string;
   readonly text: string;
 }
 
-/** Files that may describe a mesh together: links from one, and places, names and hardware from another. */
+/** Files that together describe a mesh: links in one; positions, names and hardware in another. */
 export interface GivenMesh {
   readonly files: readonly GivenText[];
-  /** Where readings are wanted, by its name; left out: the files, or the middle of the mesh, decide. */
+  /** Default: from the files, or else the central node. */
   readonly gateway?: string | undefined;
 }
 
-/** How a log is understood. */
+/** How a log was parsed. */
 export interface LogShown {
-  /** In the words of the command line. */
+  /** As printed by the command line. */
   readonly text: string;
-  /** What is peculiar about it. */
+  /** Warnings. */
   readonly notes: readonly string[];
-  /** The log in a line; left out of a log of texts. */
+  /** One-line summary; absent for text logs. */
   readonly gist?: string;
-  /** How many sensors it tells apart; left out: it does not tell them apart. */
+  /** Number of sensors, if the log distinguishes them. */
   readonly sensors?: number;
 }
 
@@ -36,9 +34,9 @@ export interface LogShown {
 export interface GivenPacked {
   readonly name: string;
   readonly content: Blob;
-  /** The file in an archive, or the sheet, where there are several; left out: the only one. */
+  /** The archive member or sheet, if there are several. */
   readonly part?: string | undefined;
 }
 
-/** What is in a packed file: a text in whatever encoding it was, or several, of which one is to be named. */
+/** The unpacked text in its original encoding, or the parts to choose from. */
 export type Unpacked = { readonly content: Blob } | { readonly parts: readonly string[] };

@@ -1,8 +1,7 @@
 /**
- * Messages between a page and the engine in its workers: plain data, all that drawing, asking and simulating know of each other.
- *
- * A page sends a {@link Request} with a number of its own choice; each {@link Answer} carries that number. The last answer to a request
- * is `done` or `refused`. What comes from a page is data, never code.
+ * Message protocol between a page and the simulation engine in its workers. Messages are plain data, never code.
+ * Each {@link EngineRequest} has an id chosen by the page, which every {@link EngineResponse} repeats. The last response to a request is
+ * `done` or `refused`.
  */
 import type { LogTime } from "../experiment/explain/times.ts";
 import type { RunResult } from "../experiment/result.ts";
@@ -18,240 +17,241 @@ export * from "./reel.ts";
 
 export type { LogTime };
 
-/** What is to be simulated: as `resonance run FILE --set … --seed …`. */
+/** What to simulate, like `resonance run FILE --set … --seed …`. */
 export interface Asked {
-  /** The text of the scenario file. */
+  /** Scenario text. */
   readonly scenario: string;
-  /** Each as after `--set`: "radio.leaves.pollInterval=5s". */
+  /** `--set` overrides: "radio.leaves.pollInterval=5s". */
   readonly set?: readonly string[];
-  /** So many of these, the last ones, somebody has moved who asked "what if?"; left out: none. */
+  /** Number of trailing overrides that come from the what-if controls. Default: 0. */
   readonly moved?: number;
-  /** Left out: the scenario's. */
+  /** Default: the scenario's. */
   readonly seed?: string;
-  /** The texts of files that the scenario names, by the names that it has for them. */
+  /** Contents of the scenario's input files, by their names in it. */
   readonly files?: { readonly [path: string]: string };
-  /** With which protocols its film begins; left out: with those that the film chooses. */
+  /** Protocols that the animation shows first. Default: chosen automatically. */
   readonly protocols?: readonly string[];
-  /** What is different from the advice that led here, for people; left out: nothing is, or there was no advice. */
+  /** How this differs from the advice it came from, as text, if it does. */
   readonly unlike?: string;
 }
 
 export interface AdviceWanted {
   readonly log: GivenLog;
   readonly said: Said;
-  /** Of the readings. */
+  /** Unit of the readings. */
   readonly unit?: string | undefined;
-  /** The engine's script, for workers that help; left out: one worker does it all. */
+  /** The engine's script, for starting helper workers. Default: a single worker. */
   readonly script?: string;
 }
 
 export type Request = { readonly id: number } & (
   | { readonly kind: "open"; readonly asked: Asked }
-  /** What of the scenario decides, and can be moved. */
+  /** Lists the adjustable settings. */
   | { readonly kind: "settings"; readonly asked: Asked }
-  /** One world, every protocol. */
+  /** Runs every protocol on one seed. */
   | { readonly kind: "run"; readonly asked: Asked }
-  /** One world and one protocol, with all that a film shows. */
+  /** Runs one protocol on one seed, with animation data. */
   | { readonly kind: "film"; readonly asked: Asked; readonly protocol: string }
-  /** One world after another, until the verdict is certain or there have been so many. */
+  /** Runs seeds until the conclusion is certain, at most `worlds`. */
   | { readonly kind: "judge"; readonly asked: Asked; readonly worlds: number }
-  /** Which files a scenario names. */
+  /** Lists a scenario's input files. */
   | { readonly kind: "files"; readonly scenario: string }
-  /** What is in a packed file. */
   | { readonly kind: "unpack"; readonly file: GivenPacked }
-  /** How a log is understood, as `resonance inspect LOG`. */
+  /** Like `resonance inspect LOG`. */
   | { readonly kind: "inspect"; readonly log: GivenLog }
-  /** What a mesh is, and what its graph alone tells, as `resonance advise MESH-FILE`; `done` alone where no file describes one. */
+  /** Like `resonance advise MESH-FILE`, without simulation. Only `done` is sent if no file is a mesh. */
   | { readonly kind: "mesh"; readonly mesh: GivenMesh }
-  /** What suits the nodes of a log, as `resonance advise LOG`. */
+  /** Like `resonance advise LOG`. */
   | ({ readonly kind: "advise" } & AdviceWanted)
-  /** Simulations of a sweep, which one worker hands to others. */
+  /** A sweep job, delegated to a helper worker. */
   | { readonly kind: "simulate"; readonly job: SweepJob; readonly files: NonNullable<Asked["files"]> }
-  /** Ends the request of this number. */
+  /** Cancels the request with this id. */
   | { readonly kind: "stop" }
 );
 
-/** Requests about files that somebody gave: they are answered while others work for them. */
+/** Requests about uploaded files, which are handled asynchronously. */
 export type OnLog = Extract<
   Request,
   { readonly kind: "files" | "unpack" | "inspect" | "mesh" | "advise" | "simulate" }
 >;
 
 export type WithoutId<One> = One extends unknown ? Omit<One, "id"> : never;
-/** A request before it has its number. */
+/** A request before it gets its id. */
 export type Wanted = Exclude<WithoutId<Request>, { readonly kind: "stop" }>;
 
-/** The engine as parts of a page know it. */
+/** The page's interface to the engine. */
 export interface Engine {
-  /** Sends a request. `done` or `refused` is the last that `onAnswer` is given. @returns what ends the request */
+  /**
+   * Sends a request. The last response is `done` or `refused`.
+   * @returns a function that cancels the request
+   */
   readonly ask: (wanted: Wanted, onAnswer: (answer: Answer) => void) => () => void;
 }
 
 export type Answer = { readonly id: number } & (
   | ({ readonly kind: "site" } & SiteShown)
   | ({ readonly kind: "settings" } & SettingsShown)
-  /** Share done, 0 … 1. */
+  /** Fraction done. */
   | { readonly kind: "progress"; readonly done: number }
   | ({ readonly kind: "reel" } & Reel)
   | { readonly kind: "ran"; readonly result: RunResult }
   | ({ readonly kind: "judged" } & Judged)
-  /** The scenario with bare names of files, which are these. */
+  /** The scenario with its file paths reduced to base names, and those names. */
   | { readonly kind: "files"; readonly scenario: string; readonly names: readonly string[] }
   | ({ readonly kind: "unpacked" } & Unpacked)
   | ({ readonly kind: "inspected" } & LogShown)
   | ({ readonly kind: "mesh" } & MeshShown)
-  /** What is being done, in a few words. */
+  /** Status text. */
   | { readonly kind: "doing"; readonly words: string }
-  /** What was found on the way, a sentence. */
+  /** An intermediate finding. */
   | { readonly kind: "found"; readonly words: string }
-  /** Several times: each answer is surer than the one before it. */
+  /** Sent repeatedly, with increasing confidence. */
   | ({ readonly kind: "advised" } & AdviceShown)
   | { readonly kind: "simulated"; readonly answers: readonly SweepAnswer[] }
   | { readonly kind: "done" }
-  /** What is wrong, as the command line says it, with the cure. */
+  /** Error messages with remedies, as on the command line. */
   | { readonly kind: "refused"; readonly problems: readonly string[] }
 );
 
-/** A mesh that somebody has, in the words of the command line. */
+/** Analysis of an uploaded mesh. */
 export interface MeshShown {
-  /** What it was taken for, in sentences. */
+  /** The assumptions made. */
   readonly taken: string;
-  /** What its owner asks, and what the graph tells. */
+  /** Answers derived from the graph. */
   readonly answers: readonly { readonly question: string; readonly answer: string }[];
-  /** Those that can be the gateway. */
+  /** Candidate gateways. */
   readonly nodes: readonly string[];
   readonly gateways: readonly string[];
-  /** Names of the files that it is from: the one with the links, and one with places if there is any. */
+  /** Source files: the links, then the positions if separate. */
   readonly files: readonly string[];
-  /** Whether nodes have places that no file tells. */
+  /** Whether positions are missing. */
   readonly lacksPlaces: boolean;
-  /** A scenario for it, or why none can be simulated. */
+  /** A scenario for the mesh, or the reason why there is none. */
   readonly asked: Asked | string;
 }
 
-/** Where nodes stand and who they are: the first answer to `open` and `film`. */
+/** Node positions and roles: the first response to `open` and `film`. */
 export interface SiteShown {
   readonly title: string;
   readonly durationUs: number;
   readonly nodes: readonly ShownNode[];
-  /** Pairs of neighbours, where links decide and not places: [from, to, from, to …]. */
+  /** For topologies defined by links: [from, to, from, to …]. */
   readonly links?: readonly number[];
-  /** How often a sensor is read, as a rule; left out: not known. */
+  /** Typical sampling period, if known. */
   readonly samplePeriodUs?: number;
-  /** When the first alarm begins, whatever protocols make of it; left out: there is none. */
+  /** Onset of the first alarm in the ground truth, if any. */
   readonly firstAlarmUs?: number;
-  /** The node that has to hear of alarms; left out: the gateways. */
+  /** The node that must receive alarms. Default: the gateways. */
   readonly listener?: number;
-  /** Left out: times are told from the run's begin on. */
+  /** Absent: times are shown relative to the start of the run. */
   readonly log?: LogTime;
-  /** Whether nodes look for another way where theirs fails. */
+  /** Whether nodes repair failed routes. */
   readonly seeksRoutes?: boolean;
-  /** What goes wrong; left out: nothing. */
+  /** Injected faults, if any. */
   readonly faults?: FaultsShown | undefined;
-  /** Whether all protocols run a language model: then tokens matter, and alarms do not. */
+  /** All protocols run a language model, so tokens matter instead of alarms. */
   readonly writes?: true;
-  /** The scenario's protocols, with the names that people read. */
   readonly protocols: readonly { readonly name: string; readonly label: string }[];
 }
 
 export interface ShownNode {
   readonly name: string;
-  /** What people call it, where it is a computer that runs a language model: "Mac mini M4". */
+  /** Display name of a computer that runs a language model: "Mac mini M4". */
   readonly machine?: string;
   readonly role: "gateway" | "relay" | "leaf" | "node";
   readonly isOnMains: boolean;
-  /** Its radio while there is nothing to send; left out: always. One that is asleep hears only what it asks for. */
+  /** Radio duty cycling; default `always`. An `asleep` node receives only by polling. */
   readonly listens?: "always" | "now and then" | "asleep";
-  /** m; of a network of links the layout is drawn, and without a unit. */
+  /** Metres; unitless layout coordinates for topologies defined by links. */
   readonly x: number;
   readonly y: number;
 }
 
-/** The settings that decide an answer, as sliders and switches. */
+/** The most influential settings, for sliders and switches. */
 export interface SettingsShown {
-  /** The scenario's. */
+  /** The scenario's title. */
   readonly title: string;
-  /** The most deciding first. Changes of one that others depend on come before theirs. */
+  /** Most influential first. A setting's overrides precede those of settings that depend on it. */
   readonly settings: readonly MovableSetting[];
   /**
-   * What gives the same digests in a terminal, with the scenario's text in `scenario.yaml`. What is moved is appended:
-   * {@link SettingStep.typed}.
+   * Command that gives the same digests, with the scenario saved as `scenario.yaml`. Append {@link SettingStep.typed} for each changed
+   * setting.
    */
   readonly command: string;
-  /** Sensing nodes; `null` where files say who they are. */
+  /** Number of sensing nodes; `null` if files determine it. */
   readonly nodes: number | null;
-  /** `null` where it is as long as a log. */
+  /** `null` if a log determines it. */
   readonly durationUs: number | null;
 }
 
 export interface MovableSetting {
   /** "listening interval" */
   readonly name: string;
-  /** Before a step's label, what is done then: "Listening". Left out: `name` says it. */
+  /** Prefix for a step's label: "Listening". Default: `name`. */
   readonly doing?: string;
-  /** What it means, a sentence; left out: that is plain. */
+  /** One-sentence explanation. */
   readonly about?: string;
-  /** Whether steps go from small to large; else they are a choice. */
+  /** Whether the steps are ascending rather than categorical. */
   readonly isOrdered: boolean;
-  /** Two at least. */
+  /** At least two. */
   readonly steps: readonly SettingStep[];
-  /** Which step the scenario has. */
+  /** Index of the scenario's own step. */
   readonly own: number;
-  /** Left out: always there. Else only while the setting in this place of the list has this step. */
+  /** Shown only while the setting at this index is at this step. */
   readonly onlyWith?: { readonly setting: number; readonly step: number };
 }
 
 export interface SettingStep {
   /** "every 5 s" */
   readonly label: string;
-  /** To follow {@link Asked.set}; empty for what the scenario has. */
+  /** Appended to {@link RunSpec.set}; empty for the scenario's own value. */
   readonly set: readonly string[];
-  /** The same for the command: " --set radio.leaves.pollInterval=5s", quoted for shells. */
+  /** The same, shell-quoted: " --set radio.leaves.pollInterval=5s". */
   readonly typed: string;
 }
 
-/** A world worth watching: what a table says of a protocol happened there. */
+/** A run that illustrates a table entry. */
 export interface Scene {
-  /** With the seed of that world, and the settings that the table speaks of. */
+  /** With the run's seed and the table's settings. */
   readonly asked: Asked;
-  /** To be shown side by side: the first one missed an alarm there, the others did better. */
+  /** Shown side by side: the first missed an alarm, the others did better. */
   readonly protocols: readonly string[];
 }
 
-/** A recommendation in the words of the command line. */
+/** A recommendation, worded as on the command line. */
 export interface AdviceShown {
-  /** Of the last answer: whether it is final, or was ended before. Left out: others follow. */
+  /** Set on the last response only; `false` if the search ended early. */
   readonly isFinal?: boolean;
   readonly headline: string;
-  /** A column for each protocol, the best first; the first cell of each row says what the row is about. */
+  /** One column per protocol, best first, after a column of row labels. */
   readonly table: readonly (readonly string[])[];
-  /** For each column after the first: where that protocol missed an alarm; `null` where it missed none. */
+  /** Per protocol: a run with a missed alarm, or `null`. */
   readonly scenes: readonly (Scene | null)[];
   readonly sentences: readonly string[];
-  /** What more silence would miss, a sentence, with a world that shows it; `null` where nothing tells. */
+  /** What more suppression would miss, with a run that shows it; `null` if unknown. */
   readonly silence: { readonly words: string; readonly scene: Scene } | null;
-  /** The scenario that it rests on, with the settings that it names; its files are the log. */
+  /** The underlying scenario with the recommended settings and the log. */
   readonly asked: Asked;
 }
 
-/** The answer after so many worlds, in the words of the command line. */
+/** The comparison of protocols after some seeds, worded as on the command line. */
 export interface Judged {
-  /** 0: only the beginning of the first world, for a rough answer. */
+  /** Number of seeds; 0 for a preview from the start of the first run. */
   readonly worlds: number;
-  /** Of each of them after its warm-up, or of that beginning. */
+  /** Length of each run after warm-up, or of the preview. */
   readonly durationS: number;
-  /** The same for people: "72 h". */
+  /** The same as text: "72 h". */
   readonly lasts: string;
   readonly isSettled: boolean;
   readonly headline: string;
   readonly sentences: readonly string[];
-  /** What {@link JudgedRow.amount} tells: "battery life", or "bytes sent" where links cost no energy. */
+  /** Name of the metric in {@link ComparisonTableRow.amount}: "battery life", or "bytes sent" if links cost no energy. */
   readonly compared: string;
   /** The same for programs. */
   readonly metric: "life" | "energy" | "power" | "bytes" | "speed";
-  /** The best first. */
+  /** Best first. */
   readonly rows: readonly JudgedRow[];
-  /** The digests of the first world, by protocol. */
+  /** Digests of the first seed, by protocol. */
   readonly digests: { readonly [protocol: string]: string };
 }
 
@@ -261,20 +261,20 @@ export interface JudgedRow {
   readonly missed: string;
   /** Distinct alarms that were missed at least once, and the share of all cases; `null` where that is not known. */
   readonly alarms: { readonly missed: number; readonly of: number; readonly share: number } | null;
-  /** What is compared, as answers have it: from the worst case on, by what the scenario leaves open: "2.4 to 3.9 years". */
+  /** The compared metric, from worst case to nominal: "2.4 to 3.9 years". */
   readonly amount: string;
   /** The worst case of `firstBatteryDays`. */
   readonly leastDays: number | null;
-  /** Between which shares that lies which it misses; `null` where that is not known. */
+  /** Interval of the miss rate; `null` if unknown. */
   readonly missedRange: readonly [low: number, high: number] | null;
-  /** Alarms missed in each world; `null` where that is not known. Worlds are those of other answers in the same place. */
+  /** Missed alarms by seed index; `null` if unknown. */
   readonly missedIn: readonly (number | null)[];
-  /** What all nodes drew in all of these worlds together. */
+  /** Total over all nodes and seeds. */
   readonly energyJ: number;
-  /** Nodes that were not heard again after the last fault, in the worst world; 0 also where that is not known. */
+  /** Nodes never heard again after the last fault, for the worst seed; 0 if unknown. */
   readonly unheard: number;
-  /** Where it missed an alarm; `null` where it missed none. */
+  /** A run with a missed alarm, or `null`. */
   readonly scene: Scene | null;
-  /** For drawings; `null` where that is not known. */
+  /** For charts; `null` if unknown. */
   readonly firstBatteryDays: number | null;
 }

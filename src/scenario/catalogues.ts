@@ -1,9 +1,8 @@
-/** The catalogues of a scenario's description: one for each part that has kinds. */
+/** The catalogues of model kinds that a scenario can choose from. */
 import type { Parameters, VariantCatalogue } from "../../sim/base/parameters.ts";
 
-/** The kinds that a scenario may name. */
 export interface Catalogues {
-  /** Boards have no settings: only their names matter here. */
+  /** Boards have no settings; only their names matter here. */
   readonly boards: { readonly [name: string]: object };
   readonly accelerators: VariantCatalogue;
   readonly placements: VariantCatalogue;
@@ -15,12 +14,11 @@ export interface Catalogues {
   readonly protocols: VariantCatalogue;
 }
 
-/** A catalogue with more settings for each of its kinds. */
 export type WithMembers<C extends VariantCatalogue, S extends Parameters> = {
   readonly [K in keyof C]: { readonly summary: string; readonly parameters: C[K]["parameters"] & S };
 };
 
-/** Gives every kind of a catalogue the same further settings, after its own. A kind's own setting is never replaced. */
+/** Appends the same settings to every kind of a catalogue. Throws on a name clash. */
 export function withMembers<C extends VariantCatalogue, S extends Parameters>(
   catalogue: C,
   shared: S,
@@ -33,7 +31,7 @@ export function withMembers<C extends VariantCatalogue, S extends Parameters>(
   return Object.fromEntries(entries) as WithMembers<C, S>;
 }
 
-/** The names of a catalogue, as a choice's words. */
+/** Returns a catalogue's keys, typed. */
 export function names<C extends object>(catalogue: C): readonly (keyof C & string)[] {
   return Object.keys(catalogue) as (keyof C & string)[];
 }

@@ -1,31 +1,31 @@
-/** Checks that look at more than one setting. */
+/** Validation that involves more than one setting of a scenario. */
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import type { DecodedScenario } from "./description.ts";
 import { alternatives, inWords, type PlacedFault } from "./fault.ts";
 import { knownCatalogues } from "./known-catalogues.ts";
 import { isSettings } from "./shape.ts";
 
-/** Names of protocols: short words that make good keys, columns and file names. */
+/** Protocol names are used as keys, columns and file names. */
 const PROTOCOL_NAME = /^[a-z][a-z0-9-]{0,63}$/i;
-/** Names of nodes travel in messages and topics: letters, digits and what separates words. */
+/** Node names appear in messages and topics. */
 const NODE_PREFIX = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,31}$/;
 const ISO_TIME = /^\d{4}-\d{2}-\d{2}(T\d{2}:\d{2}(:\d{2}(\.\d{1,3})?)?(Z|[+-]\d{2}:\d{2})?)?$/;
 const ALARM_RULES = ["outside", "above", "below", "rate"];
 
-/** Encoders by what the sensor gives, where it gives no single readings. */
+/** Suitable encoders for sensors that do not produce scalar readings. */
 const ENCODERS_FOR: { readonly [sensor: string]: string } = {
   text: "an encoder of texts: letter-grams, use-lite or network",
   quantities: "an encoder of several quantities: level-bundle",
 };
 
-/** Faults of how a file is put together, seen before its values are decoded. */
+/** Checks a file's structure, before its values are decoded. */
 export function checkStructure(root: { readonly [key: string]: unknown }): PlacedFault[] {
   return [...checkPlace(root), ...checkProtocolNames(root), ...checkAlarm(root)];
 }
 
 /**
- * Faults of decoding, where an encoder of single readings stands beside a sensor that gives none: said in the place of
- * faults in its settings, so that nobody is asked for the range of an encoder that cannot be used.
+ * Replaces errors inside a scalar encoder's settings with one about its kind if the sensor is not scalar, so that the user is not asked to
+ * fix an unusable encoder.
  */
 export function withUnfitEncoders(
   { sensor, encoder, protocols }: { readonly [key: string]: unknown },
@@ -55,23 +55,23 @@ function kindOf(written: unknown): unknown {
   return isSettings(written) ? (written as { readonly kind?: unknown }).kind : written;
 }
 
-/** Faults between settings that are each right in themselves. */
+/** Checks the consistency of individually valid settings. */
 export function checkSettings(decoded: DecodedScenario): PlacedFault[] {
   return [...checkSensor(decoded), ...checkGateways(decoded), ...checkAudience(decoded), ...checkTexts(decoded)];
 }
 
-/** A date and time as ms since the Unix epoch, UTC where no zone is written; `undefined` where it is none. */
+/** Parses an ISO 8601 time to ms since the Unix epoch, as UTC by default; `undefined` if invalid. */
 export function epochMsOf(text: string): number | undefined {
   if (!ISO_TIME.test(text)) return undefined;
   const hasZone = /(Z|[+-]\d{2}:\d{2})$/.test(text) || !text.includes("T");
   const ms = Date.parse(hasZone ? text : `${text}Z`);
   if (!Number.isFinite(ms) || ms < 0) return undefined;
-  // A day that its month does not have is taken as one of the next month: it must come back as it went in.
+  // Date.parse rolls an invalid day over into the next month, so check the round trip.
   const day = text.slice(0, 10);
   return new Date(Date.parse(day)).toISOString().startsWith(day) ? ms : undefined;
 }
 
-/** Either a graph with links or radios, or positions with radios; both only from files, where links decide, and places draw the map. */
+/** Exactly one of topology and placement, unless both are files: then links decide and positions only draw the map. */
 function checkPlace(root: { readonly [key: string]: unknown }): PlacedFault[] {
   const { nodes, topology } = root;
   const placement = isSettings(nodes) ? nodes.placement : undefined;

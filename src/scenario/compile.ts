@@ -1,8 +1,7 @@
 /**
- * From the description of a setting to the schema that decodes it.
- *
- * Decoding takes what a scenario file says ("125 ms") to what a model receives (125000), fills in defaults and collects
- * every fault; encoding takes it back to what people would write, every default included.
+ * Compiles setting descriptions into schemas.
+ * Decoding converts file values ("125 ms") to model values (125000), fills in defaults and collects all errors. Encoding converts back,
+ * with every default included.
  */
 import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
@@ -15,7 +14,10 @@ import { alternatives, didYouMean, type Fault, inWords } from "./fault.ts";
 import { decodeLeaf, encodeLeaf, type SensorUnit } from "./leaf.ts";
 import { acceptsDecoded, acceptsShape, isSettings } from "./shape.ts";
 
-/** The schema of one setting. @param unit what is known of the sensor's unit, shared by the settings of one scenario */
+/**
+ * Compiles one setting.
+ * @param unit the sensor unit, shared by all settings of a scenario
+ */
 export function compile(parameter: Parameter, unit: SensorUnit): Compiled {
   switch (parameter.type) {
     case "interval":
@@ -37,8 +39,8 @@ export function compile(parameter: Parameter, unit: SensorUnit): Compiled {
 }
 
 /**
- * The schemas of a group's members: with their defaults, optional, or required.
- * @param compileValue makes the schema of each member's value
+ * Compiles a group's members as defaulted, optional or required.
+ * @param compileValue compiles each member's value
  */
 export function compileMembers(
   members: Parameters,
@@ -52,7 +54,7 @@ export function compileMembers(
   return fields;
 }
 
-/** What stands for a setting that is left out, or `undefined` where nothing does. */
+/** Returns the default of an omitted setting, if it has one. */
 export function defaultOf(parameter: Parameter): unknown {
   if (parameter.optional) return undefined;
   if (parameter.type === "group") return {};
@@ -96,7 +98,7 @@ function compileVariant(parameter: Variant, unit: SensorUnit): Compiled {
   );
 }
 
-/** Which kind is meant, and the settings with their kind; a bare word stands for a kind with its defaults. */
+/** Returns the kind and its settings. A bare word selects a kind with its defaults. */
 function kindOf(parameter: Variant, input: unknown): Result.Result<[string, object], Fault | SchemaIssue.Issue> {
   const kinds = Object.keys(parameter.catalogue);
   if (typeof input === "string") {
@@ -166,7 +168,7 @@ function compileOneOf(parameter: OneOf, unit: SensorUnit): Compiled {
       for (const { option, schema } of fitting) {
         const result = SchemaParser.decodeUnknownResult(schema)(input, parse);
         if (Result.isSuccess(result)) return Result.succeed(result.success);
-        // Inside settings or a list the exact place matters; of a single value all forms are worth naming.
+        // For nested values, report the inner error; for scalars, list all accepted forms.
         const isNested = ["group", "variant", "interval", "list"].includes(option.type);
         if (isNested || fitting.length === 1) last = result.failure;
       }
@@ -179,7 +181,7 @@ function compileOneOf(parameter: OneOf, unit: SensorUnit): Compiled {
   );
 }
 
-/** "did you mean scd41 or ee895?" where a choice has options of the kind that was written: "co2". */
+/** Suggests the options of a category: "did you mean scd41 or ee895?" for "co2". */
 function ofKind(input: string, options: readonly Parameter[]): string | undefined {
   const said = input.trim().toLowerCase();
   const meant = options.flatMap((option) =>

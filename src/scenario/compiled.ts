@@ -1,4 +1,4 @@
-/** Schemas between what a file says and what a model receives, put together from plain functions. */
+/** Helpers that build Effect schemas from plain functions, and convert between their issues and setting errors. */
 import * as Effect from "effect/Effect";
 import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
@@ -8,21 +8,20 @@ import * as SchemaParser from "effect/SchemaParser";
 import * as SchemaTransformation from "effect/SchemaTransformation";
 import type { Fault } from "./fault.ts";
 
-/** A schema between what a file says (encoded) and what a model receives (decoded). */
+/** A codec between file values (encoded) and model values (decoded). */
 export type Compiled = Schema.Codec<unknown, unknown>;
 
-/** How every decoding here goes about it: find all faults, and take no unknown key. */
+/** Report all errors and reject unknown keys. */
 export const PARSE_OPTIONS = { errors: "all", onExcessProperty: "error" } as const satisfies SchemaAST.ParseOptions;
 
-/** An issue that carries a fault. */
+/** Wraps a setting error in a schema issue. */
 export function issueOf(fault: Fault): SchemaIssue.Issue {
   return new SchemaIssue.InvalidValue({ message: fault.expected, fault });
 }
 
-/** One direction of a transformation. */
 export type Transform = (input: unknown, options: SchemaAST.ParseOptions) => Result.Result<unknown, SchemaIssue.Issue>;
 
-/** A schema from the two directions of a transformation. */
+/** Creates a schema from a decoder and an encoder. */
 export function transformed(decode: Transform, encode: Transform): Compiled {
   return Schema.Unknown.pipe(
     Schema.decodeTo(
@@ -35,13 +34,12 @@ export function transformed(decode: Transform, encode: Transform): Compiled {
   );
 }
 
-/** A schema, and the value that it is to decode. */
 export interface Delegation {
   readonly schema: Compiled;
   readonly input: unknown;
 }
 
-/** A schema that is chosen by looking at the value. */
+/** Creates a schema that selects another one based on the value. */
 export function delegated(
   choose: (input: unknown) => Result.Result<Delegation, Fault | SchemaIssue.Issue>,
   chooseEncoder: (value: unknown) => Compiled,
@@ -58,22 +56,22 @@ export function delegated(
   );
 }
 
-/** A schema of settings with these members. */
+/** Creates an object schema. */
 export function struct(members: { readonly [name: string]: Compiled }): Compiled {
   return Schema.Struct(members) as unknown as Compiled;
 }
 
-/** A member that must be there. */
+/** Marks a member as required. */
 export function required(schema: Compiled, fault: Fault): Compiled {
   return schema.pipe(Schema.annotateKey({ fault })) as unknown as Compiled;
 }
 
-/** A member that may be left out. */
+/** Marks a member as optional. */
 export function optional(schema: Compiled): Compiled {
   return Schema.optionalKey(schema) as unknown as Compiled;
 }
 
-/** A member that stands for `value` (as a file would say it) where it is left out. */
+/** Gives a member a default, in encoded form. */
 export function withDefault(schema: Compiled, value: unknown): Compiled {
   return schema.pipe(Schema.withDecodingDefaultKey(Effect.succeed(value))) as unknown as Compiled;
 }

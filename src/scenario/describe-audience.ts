@@ -1,4 +1,4 @@
-/** The settings of `audience`: who listens, and what counts as an event for them. */
+/** The `audience` section: the subscribers, their tolerance and the alarm rules. */
 import { setting } from "../../sim/base/parameters.ts";
 
 const WHO = "The subscribers: the gateway (sink), every node (all), or this many nodes.";
@@ -44,7 +44,7 @@ const alarm = setting({
   },
 });
 
-/** `audience`: the same for all protocols of a scenario. */
+/** Shared by all protocols of a scenario. */
 export const describedAudience = setting({
   type: "one-of",
   doc: "The subscribers of the nodes' states, and their alarm limits and tolerance.",

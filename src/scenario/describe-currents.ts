@@ -1,4 +1,4 @@
-/** `nodes.currents`: what a board of one's own draws. */
+/** `nodes.currents`: overrides for a custom board. */
 import { setting } from "../../sim/base/parameters.ts";
 
 export const describedCurrents = setting({

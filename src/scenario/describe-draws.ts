@@ -1,9 +1,8 @@
-/** `nodes.draws`: what a node draws beside its processor and radio. */
+/** `nodes.draws`: consumers other than the processor and radio. */
 import { partCatalogue } from "../../models/part/catalogue.ts";
 import { setting } from "../../sim/base/parameters.ts";
 import { names } from "./catalogues.ts";
 
-/** Longest list of parts. */
 const PARTS_MAX = 100;
 
 export const describedDraws = setting({

@@ -1,8 +1,8 @@
-/** `expect`: what has to come out of a run, or of most worlds of a sweep. `src/experiment/expect/` reads the sentences. */
+/** The `expect` section: assertions on a run, or on most seeds of a sweep. `src/experiment/expect/` parses them. */
 import { setting } from "../../sim/base/parameters.ts";
 import { isSettings } from "./shape.ts";
 
-/** Longest list: own choice, far more than anyone reads. */
+/** Our choice. */
 const EXPECTATIONS_MAX = 1000;
 
 export const describedExpect = setting({
@@ -17,8 +17,8 @@ export const describedExpect = setting({
 });
 
 /**
- * The long form of what is expected: a single sentence is a list of one, and `resonance: recovers within 5 min` without quotes, which
- * YAML takes for a setting, is a sentence again. Everything else comes back as it is.
+ * Expands short forms: a single sentence becomes a list, and an unquoted `resonance: recovers within 5 min`, which YAML parses as a
+ * mapping, becomes a sentence again.
  */
 export function writtenOutExpect(written: unknown): unknown {
   if (typeof written === "string") return [written];

@@ -1,14 +1,14 @@
-/** `faults`: what goes wrong in a world, for all protocols alike. */
+/** The `faults` section: kinds of injected fault, their targets and timing. They apply to all protocols alike. */
 import { describe, setting } from "../../sim/base/parameters.ts";
 import { withMembers } from "./catalogues.ts";
 import { struck, theseNodes } from "./describe-struck.ts";
 
-/** Longest list of faults: own choice, a fault every hour for a year. */
+/** Our choice: one fault an hour for a year. */
 const FAULTS_MAX = 10_000;
-/** A node is down for so long at least, µs: own choice, what a microcontroller takes to boot and join its network. */
+/** Our choice: the time a microcontroller takes to boot and join its network. */
 const SHORTEST_US = 1_000_000;
 
-/** How long what is no crash lasts. */
+/** Shared by all kinds except `down` and `added`. */
 const lasting = {
   type: "quantity",
   dimension: "time",

@@ -1,10 +1,9 @@
-/** `nodes.groups`: nodes that are built otherwise than the rest. */
 import { setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
 import { names } from "./catalogues.ts";
 import { describedCurrents } from "./describe-currents.ts";
 import { describedDraws } from "./describe-draws.ts";
 
-/** `nodes.groups: [{ machine }]`: a computer of one's own, which runs language models. */
+/** `nodes.groups: [{ machine }]`: a custom computer for language models. */
 const describedMachine = setting({
   type: "group",
   doc: "A computer of your own that runs language models: omitted values come from its board, a computer of the catalogue. With memory and bandwidth, and no board, that is the one whose memory is about as fast.",
@@ -28,17 +27,17 @@ const describedMachine = setting({
   },
 });
 
-/** Longest list of groups: own choice, one for each make and place of a large plant. */
+/** Our choice: one per device type and location in a large deployment. */
 const GROUPS_MAX = 1000;
 
-/** A board is a word, so the path of its module stands beside it. */
+/** `board` is a plain name, so a custom board's module path needs its own setting. */
 export const describedBoardFrom = setting({
   type: "file",
   doc: "The module of a board of your own; board: ./my-board.ts fills it in.",
   optional: true,
 });
 
-/** The groups, with the boards, accelerators and batteries that there are. */
+/** Describes `nodes.groups`: nodes with different hardware. */
 export function describeGroups<B extends object, A extends VariantCatalogue, T extends VariantCatalogue>(
   boards: B,
   accelerators: A,

@@ -1,11 +1,10 @@
-/** The settings of `nodes`: how many, of what make, and where. */
+/** The `nodes` section: number, hardware, power supply, groups and placement. */
 import { setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
 import { names } from "./catalogues.ts";
 import { describedCurrents } from "./describe-currents.ts";
 import { describedDraws } from "./describe-draws.ts";
 import { describedBoardFrom, describeGroups } from "./describe-groups.ts";
 
-/** Most nodes of a scenario. */
 export const MAXIMUM_NODES = 1_000_000;
 
 const THESE_NODES = {
@@ -15,7 +14,7 @@ const THESE_NODES = {
   minimumLength: 1,
 } as const;
 
-/** `nodes`, with the boards, accelerators, batteries and placements that there are. */
+/** Describes `nodes` for the given catalogues. */
 export function describeNodes<
   B extends { readonly nrf52840: object },
   A extends VariantCatalogue,

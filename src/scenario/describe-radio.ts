@@ -1,4 +1,4 @@
-/** The settings of `radio`, and of the channel between radios. */
+/** The `radio` and `channel` sections. */
 
 import { pathLosses } from "../../models/channel/path-loss.ts";
 import { lossCatalogue } from "../../models/link/catalogue.ts";
@@ -24,7 +24,7 @@ const radios = {
   ...radioCatalogue,
 } as const;
 
-/** `radio`: how frames travel. Left out, it is `ieee802154` where nodes have a placement, else `link`. */
+/** Defaults to `ieee802154` with a placement, otherwise to `link`. */
 export const describedRadio = setting({
   type: "variant",
   doc: "How frames travel between nodes in range, or between neighbours in a topology.",
@@ -32,7 +32,7 @@ export const describedRadio = setting({
   default: "link",
 });
 
-/** `channel`: what happens to a signal between two places; goes with a placement. */
+/** Propagation and loss; requires a placement. */
 export const describedChannel = setting({
   type: "group",
   doc: "The radio channel between nodes; needs a placement.",

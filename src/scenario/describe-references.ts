@@ -1,7 +1,7 @@
-/** `references`: published or measured values, which reports show beside the simulated ones. */
+/** `references`: published or measured values that reports show beside the simulated ones. */
 import { setting } from "../../sim/base/parameters.ts";
 
-/** Own choice, far more than a table can show. */
+/** Our choice, far more than a table can show. */
 const REFERENCES_MAX = 100;
 
 export const describedReferences = setting({

@@ -1,7 +1,7 @@
-/** The settings of `reporting`: how often nodes speak, at most and at least, whatever their protocol. */
+/** The `reporting` section: minimum reporting interval and heartbeat interval. */
 import { describe, setting } from "../../sim/base/parameters.ts";
 
-/** The members, with the values of one convention. */
+/** The two settings with one preset's defaults. */
 function times<const A extends string, const S extends string>(apart: A, silence: S, source: string) {
   return describe({
     apart: {
@@ -48,7 +48,7 @@ const reportings = {
   },
 } as const;
 
-/** `reporting`: the same for all protocols. */
+/** Shared by all protocols. */
 export const describedReporting = setting({
   type: "variant",
   doc: "Reporting intervals for all protocols: zigbee2mqtt, matter, or { apart: 10 s, silence: 1 h }.",

@@ -1,4 +1,4 @@
-/** A scenario file, described as data: from here come its checks, its defaults, its messages and its JSON Schema. */
+/** Declarative description of a scenario file, from which validation, defaults, error messages and the JSON Schema are derived. */
 import { describe, setting, type VariantCatalogue } from "../../sim/base/parameters.ts";
 import { type Catalogues, withMembers } from "./catalogues.ts";
 import { describedAudience } from "./describe-audience.ts";
@@ -10,7 +10,7 @@ import { describedReferences } from "./describe-references.ts";
 import { describedReporting } from "./describe-reporting.ts";
 import { describeTopology } from "./describe-topology.ts";
 
-/** The settings of `verdict`: by what a sweep compares protocols. */
+/** `verdict`: the criterion by which a sweep compares protocols. */
 const describedVerdict = setting({
   type: "group",
   doc: "The criteria by which a sweep compares protocols. They change no simulation, and a single run ignores them.",
@@ -39,7 +39,6 @@ const describedVerdict = setting({
   },
 });
 
-/** The setting of `routing`: how nodes find their way to a gateway. */
 const describedRouting = setting({
   type: "choice",
   doc: "Routing to the gateway. known: static routes, at no cost; rpl: nodes choose another parent when theirs fails, and RPL's control traffic is counted.",
@@ -48,7 +47,7 @@ const describedRouting = setting({
   source: "own choice: as in the published comparisons; every result lists it as an assumption",
 });
 
-/** The top-level settings, except those whose keys are free (`protocols`, `sweep`, `repeat`). */
+/** Describes the top-level settings, except those with free keys (`protocols`, `sweep`, `repeat`). */
 export function describeScenario<const C extends Catalogues & { readonly boards: { readonly nrf52840: object } }>(
   catalogues: C,
 ) {
@@ -134,7 +133,7 @@ export function describeScenario<const C extends Catalogues & { readonly boards:
   });
 }
 
-/** One entry of `protocols`: a protocol's settings, and an encoder or accelerator of its own where it has one. */
+/** Describes one entry of `protocols`: its settings and an optional encoder or accelerator. */
 export function describeProtocol<P extends VariantCatalogue, E extends VariantCatalogue, A extends VariantCatalogue>(
   protocols: P,
   encoders: E,

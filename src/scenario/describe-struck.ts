@@ -1,10 +1,9 @@
-/** Whom a fault strikes, and when: the settings that all kinds of faults share. */
+/** Target and timing settings, shared by all kinds of fault. */
 import { describe } from "../../sim/base/parameters.ts";
 
 const nodeName = { type: "text", names: "node", doc: "A node's name." } as const;
 const coordinate = { type: "quantity", dimension: "length", doc: "Along x, then along y." } as const;
 
-/** Some nodes, by name. */
 export const theseNodes = { type: "list", doc: "These nodes.", of: nodeName, minimumLength: 1 } as const;
 
 const PARTS = ["all", "relays", "main-relay", "leaves", "gateways"] as const;

@@ -1,4 +1,4 @@
-/** The settings of `topology`: a graph of some kind, and what its links do to frames. */
+/** The `topology` section: graph kinds and link models. */
 import { localNetworks } from "../../models/link/local-networks.ts";
 import {
   describe,
@@ -85,7 +85,7 @@ const switched = describe({
   },
 });
 
-/** The kinds of link. */
+/** Describes the link kinds. */
 export function describeLink<L extends VariantCatalogue>(losses: L) {
   return {
     ideal: {
@@ -157,7 +157,7 @@ export function changedLinkSettings({ kind, ...values }: { readonly kind: "ideal
   );
 }
 
-/** The settings that every topology has. */
+/** Describes the settings shared by all topologies. */
 export function describeShared<L extends VariantCatalogue>(losses: L) {
   return describe({
     medium: {
@@ -183,7 +183,7 @@ export function describeShared<L extends VariantCatalogue>(losses: L) {
   });
 }
 
-/** `topology`: the kinds of graph, each with the settings that every topology has. */
+/** Describes `topology` for the given catalogues. */
 export function describeTopology<T extends VariantCatalogue, L extends VariantCatalogue>(topologies: T, losses: L) {
   return setting({
     type: "variant",

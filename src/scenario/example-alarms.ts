@@ -1,13 +1,13 @@
-/** Alarm limits that nobody has chosen: `init` takes some that the log reaches, and marks them as examples. */
+/** Example alarms: placeholder limits that `init` derives from a log and marks with `example`. */
 import type { FreeSettings } from "./description.ts";
 import type { AudienceSettings } from "./resolved.ts";
 
-/** Whether any alarm of an audience is marked so. */
+/** Whether any alarm is marked as an example. */
 export function hasExampleAlarms({ alarm, perNode = [] }: AudienceSettings): boolean {
   return [alarm, ...perNode.map((own) => own.alarm)].some((one) => one?.example === true);
 }
 
-/** A scenario as people write it, without the marks: they decide no result. */
+/** Removes the marks, which do not affect results. */
 export function withoutExampleMarks(settings: FreeSettings): FreeSettings {
   const { audience } = settings;
   if (typeof audience !== "object" || audience === null) return settings;

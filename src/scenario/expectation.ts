@@ -1,10 +1,10 @@
-/** What a setting expects, in words: for messages, tables and the JSON Schema. */
+/** Describes the values that a setting accepts, for error messages, tables and the JSON Schema. */
 import type { Choice, Numeric, Parameter, Quantity, VariantCatalogue } from "../../sim/base/parameters.ts";
 import { alternatives } from "./fault.ts";
 import { expectedQuantity, printQuantity } from "./quantity.ts";
 import { unitsOf } from "./units.ts";
 
-/** What a setting expects, as a noun phrase: "a time such as 10 s", "always-on or when-addressed". */
+/** Returns a noun phrase: "a time such as 10 s", "always-on or when-addressed". */
 export function expectation(parameter: Parameter): string {
   switch (parameter.type) {
     case "quantity":
@@ -33,19 +33,19 @@ export function expectation(parameter: Parameter): string {
   }
 }
 
-/** The options, those of a kind together: "scd41, ee895 (CO2)". */
+/** Groups options by category: "scd41, ee895 (CO2)". */
 function optionWords({ options, kinds }: Choice): readonly string[] {
   if (kinds === undefined) return options;
   const byKind = Map.groupBy(options, (option) => kinds[option]);
   return [...byKind].map(([kind, own]) => (kind === undefined ? own.join(", ") : `${own.join(", ")} (${kind})`));
 }
 
-/** The kinds of a catalogue in words. */
+/** Lists a catalogue's kinds. */
 export function kindsOf(catalogue: VariantCatalogue): string {
   return alternatives(Object.keys(catalogue));
 }
 
-/** The limits of a number or quantity that a value breaks, in words, or `undefined` where it breaks none. */
+/** Describes the allowed range if `value` is outside it; otherwise `undefined`. */
 export function brokenBound(parameter: Quantity | Numeric, value: number): string | undefined {
   const { minimum, exclusiveMinimum, maximum } = parameter;
   if (minimum !== undefined && value < minimum) return limits(parameter);

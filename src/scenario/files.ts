@@ -1,21 +1,22 @@
-/** The files that a scenario's settings name. They are read at the edge, not here. */
+/** Finds and rewrites the file paths in a scenario's settings. Does no I/O. */
 import { relative, resolve, sep } from "node:path";
 import type { FreeSettings } from "./description.ts";
 import { type Override, saidBy } from "./overrides.ts";
 import type { Settings } from "./resolved.ts";
 import { type Open, type SettingPath, visitSettings } from "./visit.ts";
 
-/** A file that a setting names. */
 export interface FileReference {
-  /** The setting: ["sensor", "file"]. */
+  /** The setting's path: ["sensor", "file"]. */
   readonly path: SettingPath;
-  /** As the settings say it, relative to the scenario's directory: what a model asks its context for. */
+  /** As written, relative to the scenario's directory. Models request the file by this name. */
   readonly written: string;
-  /** Where it is. */
   readonly absolute: string;
 }
 
-/** Every file that settings name, in their order. @param directory the scenario file's own */
+/**
+ * Lists all files named in the settings, in order.
+ * @param directory the scenario file's directory
+ */
 export function collectFiles(settings: Settings, directory: string): FileReference[] {
   const files: FileReference[] = [];
   visitFiles(settings, (path, written) => {
@@ -25,13 +26,13 @@ export function collectFiles(settings: Settings, directory: string): FileReferen
   return files;
 }
 
-/** A setting that names a file, and where that file is to be looked for. */
+/** A file setting and its new path. */
 export interface FilePlace {
   readonly path: FileReference["path"];
   readonly place: string;
 }
 
-/** A resolved scenario that names these of its files where they are. */
+/** Returns a copy of the settings with these file paths replaced. */
 export function withFilesAt(readable: FreeSettings, files: readonly FilePlace[]): FreeSettings {
   const copy = structuredClone(readable);
   for (const { path, place } of files) {
@@ -41,7 +42,7 @@ export function withFilesAt(readable: FreeSettings, files: readonly FilePlace[])
   return copy;
 }
 
-/** Makes files that overrides name (relative to where one works) relative to the scenario's directory, in place. */
+/** Rewrites file paths from overrides, in place, from the working directory to the scenario's directory. */
 export function rebaseFiles(
   settings: object,
   overrides: readonly Override[],
@@ -54,7 +55,7 @@ export function rebaseFiles(
   });
 }
 
-/** Visits each file setting; one that the visitor answers differently is replaced. */
+/** Replaces each file setting with the visitor's result. */
 function visitFiles(settings: object, visit: (path: SettingPath, written: string) => string): void {
   visitSettings(settings, (parameter, path, owner) => {
     if (parameter.type !== "file") return;

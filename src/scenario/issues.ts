@@ -1,10 +1,9 @@
-/** The issues that a schema reports, as faults with their places in the settings. */
 import type * as SchemaIssue from "effect/SchemaIssue";
 import { alternatives, didYouMean, type Fault, type PlacedFault } from "./fault.ts";
 
 type Path = readonly (string | number)[];
 
-/** All faults of an issue, in the order in which the schema met them. */
+/** Flattens a schema issue into errors with their setting paths, in order. */
 export function faultsOf(issue: SchemaIssue.Issue): PlacedFault[] {
   const faults: PlacedFault[] = [];
   collect(issue, [], faults);
@@ -35,7 +34,7 @@ function collect(issue: SchemaIssue.Issue, path: Path, faults: PlacedFault[]): v
   }
 }
 
-/** The fault that an issue was made of. */
+/** Inverse of {@link toSchemaIssue}. */
 function carried(annotations: { readonly [key: string]: unknown } | undefined): Fault {
   return (annotations?.fault as Fault | undefined) ?? { expected: "another value" };
 }

@@ -1,4 +1,4 @@
-/** The JSON Schema of scenario files, for editors: the same description that checks them, in their language. */
+/** Generates the JSON Schema of scenario files, for editors, from the description that validates them. */
 import type { Numeric, Parameter, Parameters, Quantity, Variant, VariantCatalogue } from "../../sim/base/parameters.ts";
 import { OWN_FAMILIES } from "../../sim/protocol/own/kind.ts";
 import { defaultOf } from "./compile.ts";
@@ -8,7 +8,6 @@ import { PROTOCOLS_DOC, type ScenarioDescription } from "./schema.ts";
 import { STUDY_SCHEMAS } from "./sweep/describe.ts";
 import { unitsOf } from "./units.ts";
 
-/** Part of a JSON Schema. */
 export type JsonSchema = { readonly [keyword: string]: unknown };
 
 const DIALECT = "https://json-schema.org/draft/2020-12/schema";
@@ -16,16 +15,16 @@ const NUMBER = String.raw`[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?`;
 const MODULE = { type: "string", pattern: String.raw`\.[cm]?[jt]s$` };
 
 /**
- * The JSON Schema (draft 2020-12) of scenario files. It accepts every valid file; what looks at several settings, and
- * bounds of quantities, it leaves to `resonance validate`.
- * @param own kinds of the user's own whose settings it is to know; of other modules it accepts any
+ * Builds the JSON Schema (draft 2020-12). It accepts every valid file; cross-setting checks and bounds of quantities are left to `resonance
+ * validate`.
+ * @param own user modules whose settings are included; other modules may have any settings
  */
 export function scenarioJsonSchema({ settings, protocol }: ScenarioDescription, own: readonly Own[] = []): JsonSchema {
   const kinds = Object.keys(protocol.catalogue);
   const named = Object.fromEntries(kinds.map((kind) => [kind, orModule(namedProtocol(protocol, kind))]));
   const properties = {
     ...membersOf(settings),
-    // A number as a seed counts as it is written.
+    // A numeric seed is taken as written.
     seed: { ...schemaOf(settings.seed!), type: ["string", "number"] },
     ...(settings.expect && { expect: withShortForms(schemaOf(settings.expect)) }),
     ...(settings.radio?.type === "variant" && { radio: orModule(ofWhateverKind(settings.radio)) }),
@@ -56,7 +55,7 @@ export function scenarioJsonSchema({ settings, protocol }: ScenarioDescription, 
   };
 }
 
-/** The same, or a module: its path, or settings with the path in `from`. */
+/** Also allows a module: its path, or settings with the path in `from`. */
 function orModule({ description, default: assumed, ...form }: JsonSchema): JsonSchema {
   const condition = { anyOf: [MODULE, fromMatches(MODULE.pattern)] };
   return { description, default: assumed, ...provided(condition, { $ref: "#/$defs/module" }), else: form };
@@ -76,7 +75,7 @@ function provided(condition: JsonSchema, consequence: JsonSchema): JsonSchema {
   return { if: condition, then: consequence };
 }
 
-/** A list of sentences, of which a single one may stand alone; YAML takes `who: what` without quotes for a setting. */
+/** Allows a single sentence instead of a list, and an unquoted `who: what`, which YAML parses as a mapping. */
 function withShortForms({ description, items, ...list }: JsonSchema): JsonSchema {
   const sentences = { type: "object", minProperties: 1, additionalProperties: { type: "string" } };
   const one = { anyOf: [items, sentences] };
@@ -144,8 +143,8 @@ function boundsOf({ minimum, exclusiveMinimum, maximum }: Numeric): JsonSchema {
 }
 
 /**
- * The settings of the kind that `kind` names, or a kind's bare name.
- * @param ofKind the schema of a kind's settings
+ * A kind's bare name, or its settings selected by `kind`.
+ * @param ofKind returns the schema of a kind's settings
  */
 function variant(
   parameter: Variant,
@@ -173,7 +172,7 @@ function variant(
     : orNothing(form);
 }
 
-/** Which kind is meant where none is named, other settings decide (a placement or a topology). */
+/** The default kind depends on other settings (placement or topology), so allow any. */
 function ofWhateverKind(parameter: Variant): JsonSchema {
   const kinds = Object.keys(parameter.catalogue);
   return { description: parameter.doc, anyOf: kinds.map((kind) => variant({ ...parameter, default: kind })) };
@@ -183,16 +182,16 @@ function whereKindIsNamed(parameter: Variant, kind: string): JsonSchema {
   return kind === parameter.default ? {} : { required: ["kind"] };
 }
 
-/** An entry of `protocols` whose name is a kind: that kind unless it says another, and empty for its defaults. */
+/** An entry of `protocols` that is named after a kind defaults to that kind. */
 function namedProtocol(protocol: Variant, kind: string): JsonSchema {
   return variant({ ...protocol, default: kind }, protocolRef);
 }
 
-/** Every name of a protocol can stand for every kind, so that each kind is described once, in a place of its own. */
+/** Any entry can have any kind, so each kind is defined once in `$defs`. */
 const defOf = (kind: string): string => `protocol-${kind}`;
 const protocolRef = (kind: string): JsonSchema => ({ $ref: `#/$defs/${defOf(kind)}` });
 
-/** The settings of each kind of protocol. The accelerator, which is the same for all and long, is described once. */
+/** Definitions of all protocol kinds. The long accelerator schema is shared. */
 function protocolDefs(catalogue: VariantCatalogue): { readonly [name: string]: JsonSchema } {
   const defs: { [name: string]: JsonSchema } = {};
   for (const [kind, { parameters }] of Object.entries(catalogue)) {
@@ -225,7 +224,7 @@ function membersOf(members: Parameters): { readonly [name: string]: JsonSchema }
   return Object.fromEntries(schemas);
 }
 
-/** Members that have to be there: neither optional nor with a default, and not complete by their own defaults. */
+/** Members that are neither optional nor fully defaulted. */
 function requiredOf(members: Parameters): string[] {
   return Object.entries(members).flatMap(([name, member]) => (mustBeGiven(member) ? [name] : []));
 }
@@ -236,7 +235,6 @@ function mustBeGiven(parameter: Parameter): boolean {
   return defaultOf(parameter) === undefined;
 }
 
-/** Settings that may be left empty. */
 function orNothing(form: JsonSchema): JsonSchema {
   return { anyOf: [form, { type: "null" }] };
 }

@@ -1,4 +1,3 @@
-/** The kinds that scenarios may name today. */
 import { acceleratorCatalogue } from "../../models/accelerator/catalogue.ts";
 import { batteryCatalogue } from "../../models/battery/catalogue.ts";
 import { boardCatalogue } from "../../models/board/catalogue.ts";
@@ -12,7 +11,7 @@ import { baselineProtocols } from "../../sim/protocol/baseline/catalogue.ts";
 import { resonanceProtocols } from "../../sim/protocol/resonance/catalogue.ts";
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 
-/** Every catalogue that a scenario's description is put together from. */
+/** All built-in catalogues of model kinds. */
 export const knownCatalogues = {
   boards: boardCatalogue,
   accelerators: acceleratorCatalogue,

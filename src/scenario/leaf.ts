@@ -1,4 +1,3 @@
-/** Single values: what a file says to what a model receives, and back. */
 import * as Result from "effect/Result";
 import type { Choice, FilePath, Flag, Numeric, Quantity, Text } from "../../sim/base/parameters.ts";
 import { brokenBound, expectation } from "./expectation.ts";
@@ -6,21 +5,18 @@ import { didYouMean, type Fault } from "./fault.ts";
 import { parseQuantity, printQuantity } from "./quantity.ts";
 import { isOption } from "./shape.ts";
 
-/** Settings that hold one value. */
+/** A setting that holds a single value. */
 export type Leaf = Quantity | Numeric | Flag | Text | FilePath | Choice;
 
-/**
- * The unit of the scenario's sensor, as far as its settings tell. All sensor values of a scenario have the same unit:
- * the first unit met fixes it, later ones must agree, and bare numbers agree with any.
- */
+/** The scenario's sensor unit. The first unit seen fixes it and later ones must agree; bare numbers agree with any. */
 export interface SensorUnit {
   word: string | undefined;
 }
 
-/** Longest file path taken (Linux's PATH_MAX); longer ones are mistakes. */
+/** Linux's PATH_MAX. */
 const LONGEST_PATH = 4096;
 
-/** Decodes one value. A sensor's unit, where this value is the first to name it, is noted in `unit`. */
+/** Decodes a single value, recording the first sensor unit in `unit`. */
 export function decodeLeaf(parameter: Leaf, input: unknown, unit: SensorUnit): Result.Result<unknown, Fault> {
   switch (parameter.type) {
     case "quantity":
@@ -42,7 +38,7 @@ export function decodeLeaf(parameter: Leaf, input: unknown, unit: SensorUnit): R
   }
 }
 
-/** What people would write for a decoded value. */
+/** Encodes a single value in file form. */
 export function encodeLeaf(parameter: Leaf, value: unknown, unit: SensorUnit): unknown {
   return parameter.type === "quantity" ? printQuantity(parameter.dimension, value as number, unit.word) : value;
 }

@@ -1,10 +1,10 @@
-/** What decides over battery lives more than time on the air, and need not be said. */
+/** Optional settings that can affect battery life more than airtime does. */
 import type { Settings } from "./resolved.ts";
 
-/** Which cell it is; how cold it gets; what parts draw at rest; how long processors stay awake around messages. */
+/** Battery cell type, temperature, idle current of peripherals, and processor awake time per message. */
 export type LeftOpen = "cell" | "temperature" | "parts" | "awake";
 
-/** What a scenario leaves open of it, for any of its nodes. */
+/** Lists those that a scenario leaves unspecified for any node. */
 export function leftOpenIn({ battery, nodes }: Pick<Settings, "battery" | "nodes">): readonly LeftOpen[] {
   const batteries = [battery, ...(nodes.groups ?? []).flatMap((group) => group.battery ?? [])];
   const isCold = (one: (typeof batteries)[number]) => !("capacity" in one) && one.temperature === undefined;

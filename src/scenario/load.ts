@@ -1,4 +1,4 @@
-/** From the text of a scenario file, with overrides, to a checked and frozen scenario, or to everything wrong with it. */
+/** Parses and validates scenario text with overrides, returning a frozen scenario or all its problems. */
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import * as Result from "effect/Result";
@@ -27,17 +27,15 @@ import { isSettings } from "./shape.ts";
 import { writeOut } from "./short-forms.ts";
 import { MAXIMUM_PROBLEMS, parseYaml } from "./yaml-text.ts";
 
-/** Names of files that hold readings, not scenarios. */
 const LOG = /\.(csv|tsv)$/i;
 
-/** Read overrides kept for the next variant: more than the values of most sweeps. */
+/** More than the number of values in most sweeps. */
 const MOST_OVERRIDES = 1024;
 
-/** What is given beside the text. */
 export interface LoadOptions {
-  /** The scenario file's path or name, as messages show it. Its directory is the base of files that it names. */
+  /** Path shown in messages. Its directory is the base of relative file names. */
   readonly file: string;
-  /** `path=value` texts, applied in order. Files that they name are relative to the working directory. */
+  /** `path=value` overrides, applied in order. Their file names are relative to the working directory. */
   readonly set?: readonly string[];
   /** Replaces the scenario's seed. */
   readonly seed?: string;
@@ -45,24 +43,28 @@ export interface LoadOptions {
   readonly workingDirectory?: string;
 }
 
-/** A scenario, or all its problems in the order of their places. */
+/** A scenario, or all its problems in source order. */
 export type LoadResult =
   | { readonly ok: true; readonly scenario: Scenario }
   | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
-/** Checks the text of a scenario and fills in its defaults. Reads no file and throws nothing, whatever the text. */
+/** Validates scenario text and fills in defaults. Reads no files and never throws. */
 export function parseScenario(input: string | Uint8Array, options: LoadOptions): LoadResult {
   return new ScenarioFamily(input, options).load();
 }
 
-/** A scenario that is part of the program. @param set changes to it, as `path=value` @throws Error where the text is none */
+/**
+ * Parses a scenario that ships with the program.
+ * @param set `path=value` overrides
+ * @throws Error if it is invalid
+ */
 export function builtInScenario(text: string, set: readonly string[] = []): Scenario {
   const loaded = parseScenario(text, { file: "built-in.yaml", set });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   return loaded.scenario;
 }
 
-/** A scenario's text, read once and loaded with many different settings: after the first time, that takes no time. */
+/** Parses scenario text once, so that it can be loaded quickly with many different overrides. */
 export class ScenarioFamily {
   readonly #options: LoadOptions;
   readonly #read: ReadText;
@@ -75,10 +77,9 @@ export class ScenarioFamily {
   }
 
   /**
-   * The same as {@link parseScenario} with more settings.
-   * @param set `path=value` texts that follow those of the options
-   * @param seed replaces the scenario's seed, and that of the options
-   * @param isInFile tells which texts come from the file itself, so that files that they name are relative to it
+   * Like {@link parseScenario}, with further overrides.
+   * @param set applied after those of the options
+   * @param isInFile identifies overrides from the file itself, whose file names are relative to it
    */
   load(set: readonly string[] = [], seed = this.#options.seed, isInFile?: (text: string) => boolean): LoadResult {
     const { file } = this.#options;
@@ -97,22 +98,22 @@ export class ScenarioFamily {
     writeOut(root);
     const decoded = checked(root, this.#schema);
     const faults = [...blocked, ...(Result.isFailure(decoded) ? decoded.failure : [])];
-    const shown = faults.slice(0, MAXIMUM_PROBLEMS); // finding a place takes time: not for hundreds of thousands
+    const shown = faults.slice(0, MAXIMUM_PROBLEMS); // locating errors is slow, so cap their number
     const all = problems.concat(shown.map((fault) => placed(fault, { root, file, locator, overrides })));
     if (Result.isFailure(decoded) || all.length > 0) return refused(all);
-    const settings = structuredClone(decoded.success); // the schema keeps its own
+    const settings = structuredClone(decoded.success); // the schema caches its result
     rebaseFiles(settings, overrides, { workingDirectory, directory });
     const readable = this.#schema.encode(settings) as FreeSettings;
     return { ok: true, scenario: finished({ text, sha256 }, settings, readable, this.#schema.unit.word) };
   }
 
-  /** A part of the scenario as it is written, before anything of it is checked; nothing where there is no scenario. */
+  /** Returns an unvalidated top-level section, with overrides applied. */
   part(name: string): unknown {
     const { overrides } = this.#overridesOf([], this.#options.seed);
     return this.#read.ok ? changed(this.#read.root, overrides).root[name] : undefined;
   }
 
-  /** Where a setting is said. */
+  /** Finds where a setting was given: in the file or in an override. */
   saidAt(path: PlacedFault["path"], about: PlacedFault["about"] = "value"): Said {
     const { file } = this.#options;
     const { overrides } = this.#overridesOf([], this.#options.seed);
@@ -136,7 +137,7 @@ export class ScenarioFamily {
   }
 }
 
-/** Plain data with overrides, and which of them could not be applied. */
+/** Applies overrides to a copy, and returns those that failed as errors. */
 function changed(root: object, overrides: readonly Override[]): { root: Open; blocked: PlacedFault[] } {
   const copy = structuredClone(root) as Open;
   return { root: copy, blocked: overrides.flatMap((override) => applyOverride(copy, fresh(override)) ?? []) };
@@ -144,12 +145,10 @@ function changed(root: object, overrides: readonly Override[]): { root: Open; bl
 
 type Open = { [key: string]: unknown };
 
-/** With a value that may be changed. */
 function fresh(override: Override): Override {
   return typeof override.value === "object" ? structuredClone(override) : override;
 }
 
-/** A text as plain data, or what keeps it from being a scenario. */
 type ReadText =
   | {
       readonly ok: true;
@@ -177,7 +176,6 @@ function readText(input: string | Uint8Array, file: string): ReadText {
   return { ok: true, text, sha256: createHash("sha256").update(text, "utf8").digest("hex"), root, locator };
 }
 
-/** Decodes, and checks what lies between settings. */
 function checked(
   root: { readonly [key: string]: unknown },
   schema: ScenarioSchema,
@@ -194,19 +192,18 @@ function refused(problems: readonly ScenarioProblem[]): LoadResult {
   return { ok: false, problems: inOrder(problems).slice(0, MAXIMUM_PROBLEMS) };
 }
 
-/** A seed that looks like a number counts as it is written: 1e3 is not 1000, and no digit is lost. */
+/** A numeric seed is taken as written: 1e3 is not 1000, and no digit is lost. */
 function seedAsWritten(root: { [key: string]: unknown }, locator: Locator): void {
   if (typeof root.seed === "number") root.seed = locator.locate(["seed"]).source ?? String(root.seed);
 }
 
-/** What tells where settings are said. */
 interface Sources {
   readonly file: string;
   readonly locator: Locator;
   readonly overrides: readonly Override[];
 }
 
-/** A place, and a single value there as the file writes it. */
+/** Where a setting was given, with the source text of a scalar value. */
 export interface Said extends Place {
   readonly source: string | undefined;
 }
@@ -248,7 +245,7 @@ function withLatencyPair(topology: DecodedScenario["topology"]): TopologySetting
   return { ...topology, link: { ...topology.link, latency: pair } } as TopologySettings;
 }
 
-/** A hint where the scenario, one of its groups or another protocol has a setting of this name, else `undefined`. */
+/** Suggests the right place for a key that exists at the top level, in another group or in another protocol. */
 function belongsElsewhere(path: PlacedFault["path"]): string | undefined {
   const key = String(path.at(-1));
   const { settings, protocol } = scenarioDescription;
@@ -256,7 +253,7 @@ function belongsElsewhere(path: PlacedFault["path"]): string | undefined {
     const kinds = Object.entries(protocol.catalogue).filter(([, { parameters }]) => Object.hasOwn(parameters, key));
     if (kinds.length > 0) return `${key} is a setting of ${alternatives(kinds.map(([kind]) => kind))}`;
   }
-  // Within nodes, a second "nodes" is a wrong name, not one in the wrong place.
+  // "nodes" inside nodes is a wrong key, not a misplaced one.
   if (path.length > 1 && key !== path[0] && Object.hasOwn(settings, key)) {
     return `${key} holds for the whole scenario: write it at the top, beside protocols`;
   }

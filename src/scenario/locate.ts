@@ -1,20 +1,19 @@
-/** Where a setting stands in a document. */
+/** Finds the line and column of a setting in a YAML document. */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, type YAMLMap } from "yaml";
 import type { PlacedFault } from "./fault.ts";
 import type { YamlText } from "./yaml-text.ts";
 import { startOf } from "./yaml-text.ts";
 
-/** A place in the text, and the text of the value there where it is a single one. */
 export interface Located {
   readonly line: number;
   readonly column: number;
-  /** Whether the path leads all the way to something in the document. */
+  /** Whether the whole path exists in the document. */
   readonly isWhole: boolean;
-  /** A single value as it is written. */
+  /** Source text of a scalar value. */
   readonly source: string | undefined;
 }
 
-/** Finds settings by path; what is not there is found at the nearest thing around it. */
+/** Locates settings by path. A missing setting is located at its nearest ancestor. */
 export class Locator {
   readonly #yaml: YamlText;
   readonly #pairs = new WeakMap<YAMLMap, Map<string, Pair>>();
@@ -23,7 +22,7 @@ export class Locator {
     this.#yaml = yaml;
   }
 
-  /** The place of a setting, or of its key. */
+  /** Locates a setting's value or key. */
   locate(path: PlacedFault["path"], about: "key" | "value" = "value"): Located {
     let node = this.#resolved(this.#yaml.document.contents);
     let offset = 0;

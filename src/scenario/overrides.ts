@@ -1,4 +1,4 @@
-/** Settings given beside the file: `--set path=value` and `--seed`. */
+/** Parses and applies the overrides `--set path=value` and `--seed`. */
 import { inWords, type PlacedFault } from "./fault.ts";
 import { plainValue } from "./plain-value.ts";
 import type { ScenarioProblem } from "./problem.ts";
@@ -6,28 +6,26 @@ import { isSettings } from "./shape.ts";
 import { longForm } from "./short-forms.ts";
 import { parseYaml } from "./yaml-text.ts";
 
-/** One override, read: what it sets, to what, and how messages call it. */
+/** A parsed override; `place` names it in messages. */
 export interface Override {
   readonly place: string;
   readonly path: readonly (string | number)[];
   readonly value: unknown;
-  /** Whether the scenario file says it (in its sweep): files that it names are relative to that file. */
+  /** It comes from the file's own `sweep`, so its file names are relative to that file. */
   readonly isInFile?: boolean;
 }
 
-/** What overrides say, and what is wrong with those that cannot be read. */
 export interface ReadOverrides {
-  /** Whether all could be read. */
   readonly ok: boolean;
   readonly overrides: readonly Override[];
   readonly problems: ScenarioProblem[];
 }
 
-/** Longest path that an override may have; the deepest setting is at 7. */
+/** The deepest real setting is at 7. */
 const MAXIMUM_STEPS = 16;
 const PATH = /^[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+|\[\d{1,6}\])*$/u;
 
-/** Reads `path=value` texts (the value as YAML) and a seed. */
+/** Parses `path=value` texts, with values in YAML, and a seed. */
 export function readOverrides(assignments: readonly string[], seed: string | undefined): ReadOverrides {
   const overrides: Override[] = [];
   const problems: ScenarioProblem[] = [];
@@ -41,9 +39,9 @@ export function readOverrides(assignments: readonly string[], seed: string | und
 }
 
 /**
- * Sets what an override says in fresh plain data, making mappings as needed and writing out short forms on the way. Null
- * takes a setting out, as if the file had left it out; under `protocols` it stands for a protocol with its defaults.
- * @returns what is in the way, if anything
+ * Applies an override in place, creating mappings and expanding short forms along the path. `null` removes a setting, except under
+ * `protocols`, where it selects a protocol's defaults.
+ * @returns an error if the path is blocked
  */
 export function applyOverride(root: object, { path, value }: Override): PlacedFault | undefined {
   let target: unknown = root;
@@ -73,20 +71,17 @@ function takesOut(container: object, { path, value }: Pick<Override, "path" | "v
   return value === null && !isProtocol && !Array.isArray(container);
 }
 
-/** The override that said what stands at this path: the last one that set it or something around it. */
+/** Returns the last override that set this path or an ancestor. */
 export function saidBy(overrides: readonly Override[], path: PlacedFault["path"]): Override | undefined {
   return overrides.findLast((override) => startsWith(path, override.path));
 }
 
-/** The last override that set something inside this path. */
+/** Returns the last override that set this path or a descendant. */
 export function saidInside(overrides: readonly Override[], path: PlacedFault["path"]): Override | undefined {
   return overrides.findLast((override) => startsWith(override.path, path));
 }
 
-/**
- * A hint where an override has changed the kind of a part, and the part's other settings are still those of the former kind;
- * else `undefined`.
- */
+/** Returns a hint if an override changed a section's `kind` but left the old kind's settings. */
 export function ofFormerKind(overrides: readonly Override[], path: PlacedFault["path"]): string | undefined {
   if (saidBy(overrides, path) !== undefined) return undefined;
   const changed = overrides.findLast(({ path: set }) => set.at(-1) === "kind" && startsWith(path, set.slice(0, -1)));
@@ -117,7 +112,7 @@ function readAssignment(assignment: string): Override | ScenarioProblem[] {
   const yaml = parseYaml(text, place);
   const plain = yaml.ok ? plainValue(yaml.yaml, place) : yaml;
   if (plain.ok) {
-    // As in a file, a seed that looks like a number counts as it is written.
+    // As in a file, a numeric seed is taken as written.
     const isSeed = path === "seed" && typeof plain.value === "number";
     return { place, path: steps, value: isSeed ? text.trim() : plain.value };
   }

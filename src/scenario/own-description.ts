@@ -1,4 +1,4 @@
-/** Node runs a module without checking its types, so the description of its settings is checked here. */
+/** Validates the setting descriptions of a user module, since Node does not check its types. */
 import * as Result from "effect/Result";
 import * as SchemaParser from "effect/SchemaParser";
 import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
@@ -10,7 +10,6 @@ import { sharedParametersOf } from "./own-kinds.ts";
 import { isSettings } from "./shape.ts";
 import { UNITS } from "./units.ts";
 
-/** Each type of setting, with the member that it cannot do without. */
 const NEEDS: { readonly [type in Parameter["type"]]: string } = {
   integer: "type",
   number: "type",
@@ -27,7 +26,10 @@ const NEEDS: { readonly [type in Parameter["type"]]: string } = {
 };
 const DIMENSIONS = [...Object.keys(UNITS), "sensor"];
 
-/** What is wrong with a kind's summary or settings; `undefined`: nothing. @param place what messages call its file */
+/**
+ * Returns the first error in a kind's summary or settings, if any.
+ * @param place its file name for messages
+ */
 export function descriptionFault(model: OwnKind, place: string): Fault | undefined {
   const { summary, parameters = {} } = model as { readonly summary?: unknown; readonly parameters?: Parameters };
   if (typeof summary !== "string") return { found: `no summary in ${place}`, expected: "one sentence on what it is" };

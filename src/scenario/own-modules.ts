@@ -1,6 +1,6 @@
 /**
- * Modules of users' own that a scenario names: `protocols: { mine: { from: ./my-gossip.ts } }`, `board: ./my-board.ts`. They are
- * loaded before anything is decoded, since their descriptions decide what settings mean.
+ * Resolves user modules named in a scenario: `protocols: { mine: { from: ./my-gossip.ts } }`, `board: ./my-board.ts`. They are loaded
+ * before decoding, since they describe their own settings.
  */
 import { relative, resolve, sep } from "node:path";
 import { isModulePath, OWN_FAMILIES, type OwnFamily } from "../../sim/protocol/own/kind.ts";
@@ -8,7 +8,7 @@ import { type Fault, inWords, type PlacedFault } from "./fault.ts";
 import { isBuiltIn, type Own, ownNamed, takeIn } from "./own-kinds.ts";
 import { isSettings } from "./shape.ts";
 
-/** Loads a module by its absolute path, or says what is wrong, as for a setting. */
+/** Loads a module by absolute path, or returns an error. */
 export type LoadModule = (absolute: string) => Own | Fault;
 
 type Path = PlacedFault["path"];
@@ -22,20 +22,20 @@ interface Slot {
   readonly key: string;
 }
 
-/** Pages run no code of users' own. */
+/** Pages run no user code. */
 export const NO_MODULES: Fault = { expected: "a kind of resonance-sim: pages run no code of your own" };
 
 let loadModule: LoadModule = () => NO_MODULES;
 
-/** Says how modules are loaded. Where nobody has, as in pages, there are none. */
+/** Installs the module loader. Without one, as in pages, modules are rejected. */
 export function loadModulesBy(loader: LoadModule): void {
   loadModule = loader;
 }
 
 /**
- * Loads all modules, and names their kinds beside their paths, in place.
- * @param directoryOf from where the path in a setting is to be understood
- * @returns what is wrong with them
+ * Loads all modules and writes their kind names into the settings, in place.
+ * @param directoryOf the base directory for a setting's path
+ * @returns the errors
  */
 export function takeInModules(root: Open, directoryOf: (path: Path) => string): readonly PlacedFault[] {
   return slotsIn(root).flatMap((slot): PlacedFault[] => {
@@ -59,12 +59,12 @@ export function takeInModules(root: Open, directoryOf: (path: Path) => string): 
   });
 }
 
-/** A kind of the user's own, and the setting that uses it. */
+/** A user-defined kind and the setting that uses it. */
 export interface OwnUse extends Own {
   readonly path: Path;
 }
 
-/** The kinds of the user's own in checked settings. */
+/** Lists the user-defined kinds in validated settings. */
 export function ownUsesIn(settings: object): readonly OwnUse[] {
   return slotsIn(settings as Open).flatMap(({ family, path, owner, key }) => {
     const own = ownNamed(family, isSettings(owner[key]) ? owner[key].kind : owner[key]);
@@ -72,12 +72,12 @@ export function ownUsesIn(settings: object): readonly OwnUse[] {
   });
 }
 
-/** Whether a scenario as it is written asks for code of the user's own. Loads none. */
+/** Whether a raw scenario refers to user code. Loads nothing. */
 export function namesOwnCode(root: object): boolean {
   return slotsIn(root as Open).some((slot) => moduleIn(slot) !== undefined) || ownUsesIn(root).length > 0;
 }
 
-/** What a setting says of a module, and where. */
+/** The module path that a setting names, and where it is written. */
 function moduleIn(slot: Slot): { readonly from: unknown; readonly path: Path } | undefined {
   const { family, path, owner, key } = slot;
   const value = owner[key];
@@ -90,7 +90,7 @@ function moduleIn(slot: Slot): { readonly from: unknown; readonly path: Path } |
   }
   if (family !== "board" || owner.boardFrom === undefined) return undefined;
   if (!isBuiltIn(family, value)) return { from: owner.boardFrom, path: boardFromOf(slot) };
-  delete owner.boardFrom; // another board was set for a stored scenario
+  delete owner.boardFrom; // a built-in board overrides that of a stored scenario
   return undefined;
 }
 
@@ -98,7 +98,7 @@ function boardFromOf({ path }: Slot): Path {
   return [...path.slice(0, -1), "boardFrom"];
 }
 
-/** Values of a sweep are looked at when they come to be settings. */
+/** Skips `sweep`, whose values are checked when they are applied. */
 function slotsIn(owner: Open, outer: Path = []): readonly Slot[] {
   const areProtocols = outer.length === 1 && outer[0] === "protocols";
   return Object.entries(owner).flatMap(([key, value]) => {
@@ -106,7 +106,7 @@ function slotsIn(owner: Open, outer: Path = []): readonly Slot[] {
     const path = [...outer, Array.isArray(owner) ? Number(key) : key];
     const family = areProtocols ? "protocol" : OWN_FAMILIES.find((one) => one === key && one !== "protocol");
     const inner = typeof value === "object" && value !== null ? slotsIn(value as Open, path) : [];
-    // The inner ones first: a setting with a module is replaced by a copy.
+    // Inner slots first, since a setting with a module is replaced by a copy.
     return family === undefined ? inner : [...inner, { family, path, owner, key }];
   });
 }

@@ -1,17 +1,16 @@
-/** A YAML document as plain data: mappings, lists, texts, numbers, booleans and nulls, with aliases written out. */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair } from "yaml";
 import type { ScenarioProblem } from "./problem.ts";
 import { MAXIMUM_DEPTH, MAXIMUM_PROBLEMS, startOf, tooDeep, type YamlText, yamlProblem } from "./yaml-text.ts";
 
-/** Most values that aliases may write out: no scenario needs a tenth, and a “billion laughs” file stops here. */
+/** Stops a “billion laughs” file; no real scenario needs a tenth of this. */
 const MAXIMUM_ALIASED_VALUES = 10_000;
 
-/** Plain data. Every mapping and list in it is a fresh one: no part is shared with another. */
+/** Plain data in which no mapping or list is shared. */
 export type PlainResult =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly problems: ScenarioProblem[] };
 
-/** Plain data of a document; repeated keys, aliases that lead nowhere or explode, and odd keys are problems. */
+/** Converts a document to plain data, expanding aliases. Rejects duplicate or invalid keys, and dangling or excessive aliases. */
 export function plainValue(yaml: YamlText, file: string): PlainResult {
   const reader = new PlainReader(yaml, file);
   const value = reader.read(yaml.document.contents, 0, false);
@@ -57,7 +56,7 @@ class PlainReader {
 
   #anchored<T>(node: Node & { anchor?: string }, value: () => T): T {
     const read = value();
-    if (node.anchor !== undefined) this.#anchors.set(node.anchor, node); // only now: nothing holds itself
+    if (node.anchor !== undefined) this.#anchors.set(node.anchor, node); // registered last, which rules out cycles
     return read;
   }
 

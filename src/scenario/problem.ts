@@ -1,13 +1,12 @@
-/** A problem of a scenario: a fault with its place in a file or an override. */
+/** Scenario errors with their location in a file or an override. */
 import type { Fault, PlacedFault } from "./fault.ts";
 
-/** A problem of a scenario, as people get to see it. */
+/** An error in a scenario, as shown to the user. */
 export interface ScenarioProblem {
-  /** The file's name, or the override ("--set nodes.count=0") that says it. */
+  /** The file name or the override ("--set nodes.count=0"). */
   readonly file: string;
-  /** From 1; `undefined` in an override. */
+  /** 1-based; `undefined` for an override. */
   readonly line: number | undefined;
-  /** From 1; `undefined` in an override. */
   readonly column: number | undefined;
   /** The setting: "nodes.count", "sensor.episode.magnitude[0]"; empty for the scenario as a whole. */
   readonly path: string;
@@ -16,21 +15,23 @@ export interface ScenarioProblem {
   readonly hint: string | undefined;
 }
 
-/** Where something is said. */
 export interface Place {
   readonly file: string;
   readonly line: number | undefined;
   readonly column: number | undefined;
 }
 
-/** A fault at its place. @param found what was found, where the fault itself does not say it */
+/**
+ * Combines an error with its location.
+ * @param found used unless the error has its own
+ */
 export function problemAt(place: Place, path: PlacedFault["path"], fault: Fault, found: string): ScenarioProblem {
   const { file, line, column } = place;
   const { expected, hint } = fault;
   return { file, line, column, path: pathInWords(path), found: fault.found ?? found, expected, hint };
 }
 
-/** `file:line:column path: found …, expected …. Hint.` */
+/** Formats `file:line:column path: found …, expected …. Hint.` */
 export function formatProblem(problem: ScenarioProblem): string {
   const { file, line, column, path, found, expected, hint } = problem;
   const place = line === undefined ? file : `${file}:${line}:${column}`;
@@ -38,14 +39,14 @@ export function formatProblem(problem: ScenarioProblem): string {
   return `${where}: found ${found}, expected ${expected}.${hint === undefined ? "" : ` ${sentence(hint)}`}`;
 }
 
-/** Problems by place: those of the file from top to bottom, then those of overrides in their order. */
+/** Sorts problems by position in the file, followed by those of overrides in order. */
 export function inOrder(problems: readonly ScenarioProblem[]): ScenarioProblem[] {
   return [...problems].sort(
     (a, b) => (a.line ?? Infinity) - (b.line ?? Infinity) || (a.column ?? Infinity) - (b.column ?? Infinity) || 0,
   );
 }
 
-/** A path as people write it: `sensor.episode.magnitude[0]`. */
+/** Formats a path: `sensor.episode.magnitude[0]`. */
 export function pathInWords(path: PlacedFault["path"]): string {
   return path.map((key, index) => (typeof key === "number" ? `[${key}]` : index === 0 ? key : `.${key}`)).join("");
 }

@@ -1,8 +1,7 @@
 /**
- * Quantities as people write them ("125 ms", "2 %", "2000 mAh") to numbers in a model's unit, and back.
- *
- * Decimals are converted exactly and rounded once, to the nearest double: "0.1 s" is 100000 µs, and what
- * {@link printQuantity} prints, {@link parseQuantity} reads back as the very same number.
+ * Parses and prints quantities with units ("125 ms", "2 %", "2000 mAh").
+ * Decimals are converted exactly and rounded once, to the nearest double: "0.1 s" is 100000 µs, and {@link parseQuantity} reads the output
+ * of {@link printQuantity} back as the same number.
  */
 import * as BigDecimal from "effect/BigDecimal";
 import * as Option from "effect/Option";
@@ -11,33 +10,33 @@ import type { Dimension } from "../../sim/base/parameters.ts";
 import { didYouMean, type Fault } from "./fault.ts";
 import { unitsOf } from "./units.ts";
 
-/** A quantity read, with the unit as it was written (`undefined`: none), or what is wrong with it. */
+/** A value with its unit as written (`undefined` if none), or an error. */
 export type ParsedQuantity =
   | { readonly ok: true; readonly value: number; readonly unit: string | undefined }
   | { readonly ok: false; readonly fault: Fault };
 
-/** Longest text looked at: far more than the 17 digits that a double can tell apart, short enough to be quick. */
+/** Far more than a double's 17 digits; bounds the parsing time. */
 const LONGEST_TEXT = 100;
 const NUMBER_AND_UNIT = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d{1,3})?)\s*(.*)$/u;
-/** Unit words of sensors: "Hz", "°C", "mm/s", "m/s²", "%". */
+/** Sensor units: "Hz", "°C", "mm/s", "m/s²", "%". */
 const SENSOR_UNIT = /^[\p{L}°%‰][\p{L}\p{N}°%/·²³^.*-]{0,15}$/u;
-/** Power written as power; the factor is to mW. */
+/** Factors to mW, for a power given in watts instead of dBm. */
 const WATTS: { readonly [unit: string]: string } = { nW: "1e-6", uW: "0.001", µW: "0.001", mW: "1", W: "1000" };
 
-/** Every unit in which a dimension may be written. */
+/** Lists the units accepted for a dimension. */
 export function unitWords(dimension: Dimension): readonly string[] {
   return [...Object.keys(unitsOf(dimension).factors), ...(dimension === "power" ? Object.keys(WATTS) : [])];
 }
 
-/** What a quantity of this dimension looks like: "a time such as 10 s". */
+/** Describes a dimension for messages: "a time such as 10 s". */
 export function expectedQuantity(dimension: Dimension): string {
   const { noun, example } = unitsOf(dimension);
   return `${noun} such as ${example}`;
 }
 
 /**
- * Reads a quantity: a text with a unit, or a bare number where the dimension has a natural one (fraction, sensor).
- * Checks what the dimension allows (whole µs and bytes, fractions up to 1, no negative lengths …).
+ * Parses a text with a unit, or a bare number for fractions and sensor values. Checks the dimension's limits (whole µs and bytes, fractions
+ * up to 1, no negative lengths …).
  */
 export function parseQuantity(dimension: Dimension, input: string | number): ParsedQuantity {
   const expected = expectedQuantity(dimension);
@@ -59,8 +58,8 @@ export function parseQuantity(dimension: Dimension, input: string | number): Par
 }
 
 /**
- * A quantity as people would write it, in the unit that needs the fewest digits.
- * @param sensorUnit the unit word of the scenario's sensor, where it has one
+ * Prints a quantity in the unit that needs the fewest digits.
+ * @param sensorUnit the scenario's sensor unit, if any
  * @returns a text, or a number for a sensor value without unit
  */
 export function printQuantity(dimension: Dimension, value: number, sensorUnit?: string): string | number {
@@ -83,13 +82,12 @@ export function printQuantity(dimension: Dimension, value: number, sensorUnit?: 
   return `${digits} ${unit}`;
 }
 
-/** How long a number takes to read: its characters, and once more each digit of the thousands that do not fit at a glance. */
+/** Character count, with integer digits beyond the fourth counted twice. */
 function readingLength(digits: string): number {
   const [whole] = digits.split(".") as [string];
   return digits.length + Math.max(0, whole.length - 4);
 }
 
-/** digits × factor, rounded once. */
 function exactly(digits: string, factor: string): BigDecimal.BigDecimal {
   const amount = Option.getOrThrow(BigDecimal.fromString(digits));
   return BigDecimal.multiply(amount, BigDecimal.fromStringUnsafe(factor));
@@ -116,7 +114,7 @@ function fromWatts(milliwatts: BigDecimal.BigDecimal, unit: string): ParsedQuant
   return { ok: true, value: 10 * log10(mW) + 0, unit };
 }
 
-/** {@link printQuantity}, always as a text. */
+/** Like {@link printQuantity}, but always returns a string. */
 export function quantityText(dimension: Dimension, value: number): string {
   return String(printQuantity(dimension, value));
 }
@@ -137,7 +135,10 @@ function unitHint(dimension: Dimension, text: string, unit: string): { hint?: st
   return { hint: didYouMean(unit, unitWords(dimension)) ?? `the units are ${[...printed].reverse().join(", ")}` };
 }
 
-/** A time that the program itself wrote, µs. @throws Error where it is none */
+/**
+ * Parses a time generated by the program itself.
+ * @throws Error if it is invalid
+ */
 export function writtenUs(written: string): number {
   const time = parseQuantity("time", written);
   if (!time.ok) throw new Error(`"${written}" is no time.`);

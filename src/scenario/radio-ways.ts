@@ -1,4 +1,4 @@
-/** Ways for readings to travel that people can ask about: those of all radios, each on a board that is sold. */
+/** The network technologies that advice can compare, collected from all radios. Each runs on a commercial board. */
 import { radioCatalogue } from "../../sim/radio/catalogue.ts";
 import type { RadioModel, RadioWay } from "../../sim/radio/radio-model.ts";
 

@@ -1,6 +1,5 @@
-/** Answers kept for a while. */
 
-/** Answers by their question. Memory stays bounded: after so many, it starts again. */
+/** A memoisation cache that is cleared when it reaches its capacity. */
 export class Recent<A> {
   readonly #answers = new Map<string, A>();
   readonly #most: number;
@@ -9,7 +8,7 @@ export class Recent<A> {
     this.#most = most;
   }
 
-  /** The answer from before, or a new one. Whoever gets it may not change it. */
+  /** Returns the cached or newly computed value, which must not be mutated. */
   get(question: string, answer: () => A): A {
     let known = this.#answers.get(question);
     if (known === undefined) {

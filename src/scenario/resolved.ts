@@ -16,19 +16,16 @@ type WithLatencyPair<L> = Omit<L, "latency"> & { readonly latency: readonly [num
 /** A loss model's settings, discriminated by `kind`. */
 export type LossSettings = Exclude<DecodedLossyLink["loss"], number>;
 
-/**
- * What links do to frames. `latency` is [shortest, longest] in µs. An ideal link loses nothing, and its bit rate is
- * unlimited.
- */
+/** A link model. `latency` is [shortest, longest] in µs. An ideal link has no loss and an unlimited bit rate. */
 export type LinkSettings =
   | DecodedSwitchedLink
   | WithLatencyPair<Extract<DecodedLink, { readonly kind: "ideal" }>>
   | (Omit<WithLatencyPair<DecodedLossyLink>, "loss"> & { readonly loss: LossSettings });
 
-/** A topology's settings, discriminated by `kind`, with those that all topologies share. */
+/** A topology's own and shared settings, discriminated by `kind`. */
 export type TopologySettings = GraphSettings & Omit<DecodedShared, "link"> & { readonly link: LinkSettings };
 
-/** Who listens, and what matters to them. */
+/** The subscribers, with their tolerance and alarm rules. */
 export type AudienceSettings = DecodedAudience;
 
 /** The settings of a scenario, in the units of `Dimension` (times in µs), every default filled in. */
@@ -43,23 +40,23 @@ export interface Settings
   readonly protocols: { readonly [name: string]: ProtocolSettings };
 }
 
-/** A checked scenario. Deeply frozen. */
+/** A validated, deeply frozen scenario. */
 export interface Scenario {
-  /** The text as it was read, overrides not included. */
+  /** The original text, without overrides. */
   readonly text: string;
   /** SHA-256 of the text's UTF-8 bytes, hexadecimal. */
   readonly sha256: string;
-  /** The settings as people would write them, overrides and every default included: a scenario file again. */
+  /** The settings in file form, with overrides and all defaults: itself a valid scenario. */
   readonly readable: FreeSettings;
   readonly settings: Settings;
-  /** The unit of the sensor's values, where a setting names one. For sentences only. */
+  /** The sensor's unit, if a setting names one. For display only. */
   readonly sensorUnit: string | undefined;
-  /** What a single run leaves aside, as the file says it. */
+  /** As written in the file; ignored by a single run. */
   readonly sweep: FreeSettings | undefined;
   readonly repeat: FreeSettings | undefined;
 }
 
-/** Freezes plain data (a tree: no cycles, no typed arrays) in depth, in place. */
+/** Recursively freezes plain data (no cycles, no typed arrays). */
 export function deepFreeze<T>(value: T): T {
   if (typeof value === "object" && value !== null) {
     Object.freeze(value);

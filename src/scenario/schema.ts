@@ -1,4 +1,4 @@
-/** The schema of a whole scenario: the described settings, and the parts whose keys are free. */
+/** The schema of a whole scenario: the described settings and the sections with free keys. */
 import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
 import * as SchemaParser from "effect/SchemaParser";
@@ -20,29 +20,25 @@ import type { SensorUnit } from "./leaf.ts";
 import { Recent } from "./recent.ts";
 import { isSettings } from "./shape.ts";
 
-/** A scenario's description: its settings, and what an entry of `protocols` is. */
+/** The top-level settings, and the description of an entry of `protocols`. */
 export interface ScenarioDescription {
   readonly settings: Parameters;
   readonly protocol: Variant;
 }
 
-/** What `protocols` is for. */
 export const PROTOCOLS_DOC =
   "The protocols to compare, each under a name of its own; a name that is a kind needs no `kind`.";
 
-/**
- * Decodes and encodes whole scenarios. Made for one scenario and its variants: parts that it has met before take no time,
- * and are shared by all that contain them.
- */
+/** Decodes and encodes a scenario and its variants. Sections are cached, and shared between the results. */
 export interface ScenarioSchema {
   decode(input: object): Result.Result<unknown, PlacedFault[]>;
-  /** What people would write for decoded settings, every default included. */
+  /** Converts decoded settings back to file form, with all defaults. */
   encode(settings: unknown): unknown;
-  /** The word of the sensor's unit in the scenario decoded last, where a setting names one. */
+  /** The sensor unit of the most recently decoded scenario. */
   readonly unit: SensorUnit;
 }
 
-/** A fresh schema. */
+/** Creates a schema with empty caches. */
 export function createSchema(description: ScenarioDescription): ScenarioSchema {
   const unit: SensorUnit = { word: undefined };
   const protocols = compileProtocols(description.protocol, unit);
@@ -91,7 +87,7 @@ function compileProtocols(protocol: Variant, unit: SensorUnit): Compiled {
   );
 }
 
-/** An entry of `protocols`, whose name stands for its kind where it is one. */
+/** An entry of `protocols`; its kind defaults to its name. */
 function compileNamed(name: string, entry: Compiled, kinds: readonly string[]): Compiled {
   return delegated(
     (input) => {
@@ -110,7 +106,6 @@ function compileNamed(name: string, entry: Compiled, kinds: readonly string[]): 
   );
 }
 
-/** Any mapping, left as it is. */
 function keptAside(expected: string): Compiled {
   return delegated(
     (input) => {
@@ -121,13 +116,12 @@ function keptAside(expected: string): Compiled {
   );
 }
 
-/** Values remembered by each schema and direction: what two axes of sixteen values each need. */
+/** Per schema and direction; enough for two axes of sixteen values. */
 const MOST = 256;
 
 /**
- * The same schema, which remembers what it decoded and encoded, for scenarios that differ in few settings. Results are shared, so
- * nobody may change them.
- * @param unit what decoding reads and notes beside the value
+ * Caches a schema's results, which are shared and must not be mutated.
+ * @param unit read and written by decoding, so it is cached too
  */
 function remembered(schema: Compiled, unit: SensorUnit): Compiled {
   return transformed(
@@ -147,7 +141,7 @@ function remembering(transform: Transform, unit: SensorUnit): Transform {
   };
 }
 
-/** Different for different plain data: JSON, where it says null for nothing else. */
+/** JSON, but with non-finite numbers distinct from null. */
 function textOf(value: unknown): string {
   const text = JSON.stringify(value) ?? "";
   return text.includes("null") ? JSON.stringify(value, withOddNumbers) : text;

@@ -1,13 +1,13 @@
-/** Which form of a `one-of` a value has: seen from its shape, before it is checked. */
+/** Selects the alternative of a `one-of` setting by a value's shape, before validation. */
 import type { Choice, Parameter } from "../../sim/base/parameters.ts";
 import { parseQuantity } from "./quantity.ts";
 
-/** Whether a value is a mapping of settings: not a list, not a single value. */
+/** Whether a value is a mapping. */
 export function isSettings(value: unknown): value is { readonly [key: string]: unknown } {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Whether a value as written in a file has the shape of this setting (it may still be wrong in itself). */
+/** Whether a file value has this setting's shape; it may still be invalid. */
 export function acceptsShape(parameter: Parameter, input: unknown): boolean {
   switch (parameter.type) {
     case "quantity":
@@ -52,7 +52,7 @@ export function acceptsDecoded(parameter: Parameter, value: unknown): boolean {
   }
 }
 
-/** Whether a choice has this word. */
+/** Whether a word is an option of a choice. */
 export function isOption({ options, among = {} }: Choice, word: string): boolean {
   return options.includes(word) || Object.hasOwn(among, word);
 }

@@ -11,8 +11,8 @@ import { parseQuantity } from "./quantity.ts";
 import { isSettings } from "./shape.ts";
 
 /**
- * The long form of what stands at a path, so that one of its settings can be set: `audience: sink`, a fraction as loss, a
- * kind's bare name. Everything else comes back as it is.
+ * Expands the short form at a path (`audience: sink`, a fraction as loss, a bare kind), so that its members can be set. Other values are
+ * unchanged.
  */
 export function longForm(path: readonly (string | number)[], value: unknown): unknown {
   if (typeof value !== "string" && typeof value !== "number") return value;
@@ -23,7 +23,6 @@ export function longForm(path: readonly (string | number)[], value: unknown): un
   return typeof value === "string" && comesInKinds(path) ? { kind: value } : value;
 }
 
-/** Whether what stands at a path comes in kinds. */
 function comesInKinds(path: readonly (string | number)[]): boolean {
   const [first, ...rest] = path;
   if (first !== "protocols") return leadsToKinds(scenarioDescription.settings, path);
@@ -44,13 +43,10 @@ function leadsToKinds(members: Parameters, [name, ...rest]: readonly (string | n
 
 type Open = { [key: string]: unknown };
 
-/**
- * Writes out `audience: sink`, `loss: 2 %`, the number of gateways, the radio of a placement and the loss over a reference
- * distance in fresh plain data, in place.
- */
+/** Expands short forms and fills in defaults that depend on other settings (gateways, radio, board, reference loss), in place. */
 export function writeOut(root: Open): void {
   const { audience, topology } = root;
-  // Where nothing is measured there is nothing to hear, and no gateway is needed.
+  // Without a sensor, no gateway is needed.
   if (audience === undefined || audience === null) root.audience = root.sensor === undefined ? { who: "all" } : {};
   if (typeof audience === "string" || typeof audience === "number") root.audience = { who: audience };
   if (isSettings(topology) && isSettings(topology.link)) {
@@ -67,7 +63,7 @@ export function writeOut(root: Open): void {
   if (isSettings(root.channel)) writeOutReferenceLoss(root.channel, root.radio);
 }
 
-/** Nodes that have positions have radios, and a channel between them. */
+/** A placement implies a radio and a channel. */
 function writeOutRadio(root: Open): void {
   const { nodes } = root;
   const hasPlacement = isSettings(nodes) && nodes.placement !== undefined && nodes.placement !== null;
@@ -77,7 +73,7 @@ function writeOutRadio(root: Open): void {
   root.channel ??= {};
 }
 
-/** The usual board has few radios: where another is asked for, the board is the first of the catalogue that has it. */
+/** If the default board lacks the radio, use the first catalogue board that has it. */
 function writeOutBoard(root: Open): void {
   const { nodes, radio } = root;
   const kind = isSettings(radio) ? radio.kind : radio;
@@ -88,11 +84,11 @@ function writeOutBoard(root: Open): void {
   if (first !== undefined && !has(boards[0]!)) root.nodes = { ...nodes, board: first[0] };
 }
 
-/** Protocols whose nodes suit a network with a server behind its gateways, and those that are meshes in any case. */
+/** Protocols that suit a network server behind the gateways, and protocols that always form a mesh. */
 const FOR_SERVERS = ["mqtt", "mqtt-deadband", "lorawan"];
 const MESHES = ["meshtastic", "meshcore", "bluetooth-mesh"];
 
-/** A radio that also comes with such a network is set for it where the protocols ask for one, and for a mesh where one is among them. */
+/** Configures a radio that supports both for mesh or server operation. Any mesh protocol takes precedence. */
 function writeOutServer(root: Open): void {
   const { radio, protocols } = root;
   const settings = isSettings(radio) ? radio : { kind: radio };
@@ -106,7 +102,7 @@ function writeOutServer(root: Open): void {
     root.radio = server.settingsFor(settings);
 }
 
-/** Where only some nodes relay, the others need not listen for neighbours. */
+/** If only some nodes relay, the others need not listen for neighbours. */
 function writeOutListening(root: Open): void {
   const { nodes, radio } = root;
   const { mains = "none", relays } = isSettings(nodes) ? nodes : {};
@@ -123,8 +119,8 @@ function writeOutLoss(link: Open): void {
 }
 
 /**
- * A reference loss that is left out is that of free space, at the radio's frequency and over the reference distance. The setting's
- * own default is for a metre at the usual frequency.
+ * The default is free-space loss at the radio's frequency and the reference distance. The setting's static default covers only 1 m at the
+ * default frequency.
  */
 function writeOutReferenceLoss(channel: Open, radio: unknown): void {
   const { pathLoss } = channel;
@@ -137,20 +133,19 @@ function writeOutReferenceLoss(channel: Open, radio: unknown): void {
   channel.pathLoss = { ...written, referenceLoss: defaultReferenceLoss(distanceM, frequencyHz) };
 }
 
-/** A positive length as it is written, m; `undefined` where it is none. */
+/** `undefined` unless it is a positive length. */
 function lengthOf(written: unknown): number | undefined {
   const read = typeof written === "string" ? parseQuantity("length", written) : undefined;
   return read?.ok && read.value > 0 ? read.value : undefined;
 }
 
-/** The frequency of a radio by its settings as they are written, Hz. */
 function frequencyOf(radio: Open): number {
   const { kind, frequency } = radio;
   const read = typeof frequency === "string" ? parseQuantity("frequency", frequency) : undefined;
   return read?.ok ? read.value : (radioNamed(kind)?.usualHz(radio) ?? BAND_HZ);
 }
 
-/** One gateway where the audience is the sink (also by default), else none. */
+/** One gateway if the audience is the sink (the default), otherwise none. */
 function writeOutGateways(root: Open): void {
   const nodes = root.nodes ?? {};
   if (!isSettings(nodes)) return;

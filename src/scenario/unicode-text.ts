@@ -1,11 +1,8 @@
-/** From bytes to text: the one place where files of people become text. */
+/** Decodes the bytes of user files to text. */
 import { isUtf8 } from "node:buffer";
 import { utf16Of } from "./utf16.ts";
 
-/**
- * Decodes UTF-16 or UTF-8. A byte order mark is left out.
- * @returns `undefined` where the bytes are neither
- */
+/** Decodes UTF-16 or UTF-8, without the byte order mark; `undefined` for other bytes. */
 export function unicodeText(bytes: Uint8Array): string | undefined {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const wide = utf16Of(bytes);
@@ -13,7 +10,7 @@ export function unicodeText(bytes: Uint8Array): string | undefined {
   return isUtf8(bytes) ? withoutMark(buffer.toString("utf8")) : undefined;
 }
 
-/** A copy with the two bytes of each unit exchanged; half a unit at the end is left out. */
+/** Returns a copy; an odd last byte is dropped. */
 function swapped(bytes: Buffer): Buffer {
   return Buffer.from(bytes.subarray(0, bytes.length - (bytes.length % 2))).swap16();
 }

@@ -1,38 +1,35 @@
 /**
- * The units in which people write each {@link Dimension}, and what one of each is in the unit that a model receives.
- *
- * Factors are decimal texts, so that a quantity is converted exactly and rounded once. SI prefixes and the units beside
- * them: BIPM, The International System of Units (SI Brochure), 9th edition, tables 7 and 8; binary prefixes IEC 80000-13.
+ * The accepted units of each {@link Dimension}, with their factors to the model's unit.
+ * Factors are decimal strings, so that conversion is exact and rounds once. SI prefixes and accepted non-SI units: BIPM, The International
+ * System of Units (SI Brochure), 9th edition, tables 7 and 8; binary prefixes: IEC 80000-13.
  */
 import type { Dimension } from "../../sim/base/parameters.ts";
 
-/** How one dimension is written and read. */
 export interface DimensionUnits {
   /** With its article: "a time". */
   readonly noun: string;
-  /** A quantity as people write it. */
   readonly example: string;
-  /** Spelling → factor to the unit that a model receives. */
+  /** Factor to the model's unit, by spelling. */
   readonly factors: { readonly [unit: string]: string };
   /** The units used for printing, the largest first. */
   readonly printed: readonly string[];
-  /** Whether a number without unit is meant in the unit that a model receives. */
+  /** Whether a bare number is accepted, in the model's unit. */
   readonly bare: boolean;
-  /** Whether only whole values of the model's unit are meaningful. */
+  /** Whether values must be integers in the model's unit. */
   readonly whole: boolean;
   readonly minimum: number;
   readonly maximum: number;
 }
 
-/** Largest time, µs: ten years. A double counts the µs of 285 years exactly. */
+/** Ten years. A double represents 285 years of µs exactly. */
 export const MAXIMUM_TIME_US = 3653 * 86_400_000_000;
 
-/** Largest magnitude of any other quantity: up to here whole numbers are exact. */
+/** Limit for all other quantities. */
 const MAXIMUM = Number.MAX_SAFE_INTEGER;
 
 const plain = { bare: false, whole: false, minimum: 0, maximum: MAXIMUM } as const;
 
-/** Every dimension except `sensor`, whose unit is the scenario's own. */
+/** All dimensions except `sensor`, whose unit the scenario defines. */
 export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUnits } = {
   time: {
     ...plain,
@@ -67,7 +64,7 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
     whole: true,
     maximum: MAXIMUM_TIME_US,
   },
-  /** How long things last, beyond any run: a shelf life may be twenty years. */
+  /** For spans longer than any run, such as a shelf life of twenty years. */
   age: {
     ...plain,
     noun: "an age",
@@ -170,7 +167,7 @@ export const UNITS: { readonly [D in Exclude<Dimension, "sensor">]: DimensionUni
   drift: { ...plain, noun: "a clock drift", example: "20 ppm", factors: { ppm: "1" }, printed: ["ppm"] },
 };
 
-/** A sensor's values: any unit word, or none. */
+/** Sensor values accept any unit, or none. */
 export const SENSOR_UNITS: DimensionUnits = {
   ...plain,
   noun: "a sensor value",
@@ -181,7 +178,7 @@ export const SENSOR_UNITS: DimensionUnits = {
   minimum: -MAXIMUM,
 };
 
-/** How a dimension is written. */
+/** Returns a dimension's units. */
 export function unitsOf(dimension: Dimension): DimensionUnits {
   return dimension === "sensor" ? SENSOR_UNITS : UNITS[dimension];
 }

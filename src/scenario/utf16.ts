@@ -1,11 +1,10 @@
-/** Tells UTF-16 from other encodings. */
 
-/** Bytes from which the encoding is judged. Own choice. */
+/** Our choice. */
 const JUDGED = 65_536;
 
 /**
- * Which UTF-16 bytes are, by their byte order mark (Windows PowerShell 5 writes one with `>`). Without one, by their zero
- * bytes: UTF-8 text has none, and in UTF-16 each digit, comma and line end has one, on the same side.
+ * Detects UTF-16 by its byte order mark (Windows PowerShell 5 writes one with `>`), or else by zero bytes: UTF-8 text has none, while in
+ * UTF-16 every ASCII character has one on the same side.
  */
 export function utf16Of(bytes: Uint8Array): "utf16le" | "utf16be" | undefined {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf16le";

@@ -1,16 +1,15 @@
-/** Walks over all settings of a scenario, beside their descriptions. */
+/** Walks a scenario's settings together with their descriptions. */
 import type { Parameter, Parameters } from "../../sim/base/parameters.ts";
 import { scenarioDescription } from "./description.ts";
 import { acceptsDecoded } from "./shape.ts";
 
 /** From the scenario's root: ["sensor", "file"]. */
 export type SettingPath = readonly (string | number)[];
-/** A mapping or list of settings. */
 export type Open = { [key: string | number]: unknown };
-/** Told of each single setting, by its description, its path, and the mapping or list that holds it. */
+/** Receives a setting's description, its path, and the mapping or list that holds it. */
 type Visit = (parameter: Parameter, path: SettingPath, owner: Open) => void;
 
-/** Visits each setting that has a value, in their order; those that hold others are not told. */
+/** Visits every leaf setting that has a value, in order. */
 export function visitSettings(settings: object, visit: Visit): void {
   const root = settings as Open & { protocols: Open };
   visitMembers(scenarioDescription.settings, root, [], visit);
@@ -24,7 +23,6 @@ function visitMembers(members: Parameters, owner: Open, outer: SettingPath, visi
   }
 }
 
-/** A value by the mapping or list that holds it. */
 interface Slot {
   readonly owner: Open;
   readonly key: string | number;

@@ -1,39 +1,41 @@
-/** Text to a YAML document, or what is wrong with the text. */
+/** Parses YAML into a document and into plain data, with limits on size, nesting and aliases. */
 import { Composer, type Document, Lexer, LineCounter, Parser } from "yaml";
 import { excerpt } from "./fault.ts";
 import type { ScenarioProblem } from "./problem.ts";
 import { unicodeText } from "./unicode-text.ts";
 
-/** Largest text taken, bytes: far above any scenario that a person can read, far below what exhausts memory. */
+/** Far above any readable scenario, far below what exhausts memory. */
 export const MAXIMUM_BYTES = 4 * 1024 * 1024;
 
-/** Deepest nesting taken; settings nest 7 deep. What composes and walks documents is recursive, and stacks end. */
+/** Prevents stack overflows in the recursive composer. Settings nest 7 deep. */
 export const MAXIMUM_DEPTH = 64;
 
-/** A document that parsed, with what is needed to tell lines and columns. */
+/** A parsed document with its line index. */
 export interface YamlText {
   readonly text: string;
   readonly document: Document;
   readonly lines: LineCounter;
 }
 
-/** Either a document or all that keeps the text from being one. */
 export type YamlResult =
   | { readonly ok: true; readonly yaml: YamlText }
   | { readonly ok: false; readonly problems: ScenarioProblem[] };
 
-/** Problems told of one text: enough to work on, few enough to read. */
+/** Maximum number of problems reported for one text. */
 export const MAXIMUM_PROBLEMS = 100;
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what it looks for
 const CONTROL_CHARACTER = /[\0-\x08\x0B\x0C\x0E-\x1F]/u;
 
-/** The line with which Markdown begins and ends a block of code; texts of a scenario may have one further right. */
+/** A Markdown code fence. Indented ones may be part of a scenario's strings. */
 const FENCE = /^(?:```|~~~)/mu;
-/** Blanks that web pages and chats put in the place of spaces, where YAML needs a space: before and after a key. */
+/** Non-ASCII spaces around a key, as pasted from web pages and chats. */
 const ODD_BLANKS = /^[ \u00A0\u202F\u3000]+|:[\u00A0\u202F\u3000]/gmu;
 
-/** Parses YAML 1.2 (core schema): one document, string keys, no tags. @param file the name for messages */
+/**
+ * Parses YAML 1.2 (core schema): one document, string keys, no tags.
+ * @param file name for messages
+ */
 export function parseYaml(input: string | Uint8Array, file: string): YamlResult {
   const refused = (found: string, expected: string, hint?: string): YamlResult => ({
     ok: false,
@@ -56,18 +58,18 @@ export function parseYaml(input: string | Uint8Array, file: string): YamlResult 
   }
   const problems = problemsOf(documents, { text, file, lines });
   if (problems.length > 0) return { ok: false, problems };
-  const document = documents[0]!; // the composer gives at least an empty one
+  const document = documents[0]!; // the composer always yields one
   if (document.contents === null) return refused("nothing", "a scenario");
   return { ok: true, yaml: { text, document, lines } };
 }
 
-/** The problem of nesting too deeply, at a place in the text. */
+/** Creates the problem for excessive nesting. */
 export function tooDeep(file: string, lines: LineCounter, offset: number): ScenarioProblem {
   const expected = `at most ${MAXIMUM_DEPTH} levels of nesting`;
   return yamlProblem(file, lines, offset, { found: "deeper nesting", expected });
 }
 
-/** A problem of the text itself. */
+/** Creates a problem at an offset in the text. */
 export function yamlProblem(
   file: string,
   lines: LineCounter,
@@ -86,10 +88,13 @@ class TooDeep extends Error {
   }
 }
 
-/** Composes at most two documents (the second is an error already). @throws TooDeep */
+/**
+ * Stops after two documents, since a second is already an error.
+ * @throws NestingError
+ */
 function compose(text: string, lines: LineCounter): Document[] {
   const composer = new Composer({
-    uniqueKeys: false, // takes quadratic time in the library; plain-value.ts finds repeated keys
+    uniqueKeys: false, // quadratic in the library; PlainReader finds duplicate keys instead
     stringKeys: true,
     schema: "core",
     resolveKnownTags: false,
@@ -103,7 +108,7 @@ function compose(text: string, lines: LineCounter): Document[] {
   return documents;
 }
 
-/** The syntax tokens of a text, as long as they do not nest too deeply. */
+/** Tokenises while enforcing the nesting limit. */
 function* tokens(text: string, lines: LineCounter): ReturnType<Parser["parse"]> {
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);
@@ -114,7 +119,7 @@ function* tokens(text: string, lines: LineCounter): ReturnType<Parser["parse"]> 
   yield* parser.end();
 }
 
-/** What is wrong with the text. One error of syntax makes many: the first one is told. */
+/** Reports only the first syntax error, since it causes many more. */
 function problemsOf(
   [first, second]: readonly Document[],
   { text, file, lines }: { readonly text: string; readonly file: string; readonly lines: LineCounter },
@@ -143,7 +148,7 @@ function problemsOf(
 const TEXT = "YAML text in UTF-8";
 const IS_SCENARIO = "is this a scenario file?";
 
-/** Bytes that are no Unicode: text as older editors save it, or no text at all. */
+/** For a legacy encoding or a binary file. */
 function otherEncoding(bytes: Uint8Array, file: string): ScenarioProblem {
   const before = new TextDecoder().decode(bytes).split("\uFFFD", 1)[0]!;
   const isText = !CONTROL_CHARACTER.test(Buffer.from(bytes).toString("latin1"));
@@ -158,13 +163,13 @@ function otherEncoding(bytes: Uint8Array, file: string): ScenarioProblem {
   };
 }
 
-/** The text with the blanks and the ends of lines that YAML knows; all else stays in its place. */
+/** Normalises spaces and line ends, preserving offsets. */
 function withUsualBlanks(text: string): string {
   const lines = text.includes("\n") ? text : text.replaceAll("\r", "\n");
   return lines.replace(ODD_BLANKS, (blanks) => (blanks.startsWith(":") ? ": " : " ".repeat(blanks.length)));
 }
 
-/** Where a node of a document begins in its text. */
+/** Returns the offset at which a YAML node begins. */
 export function startOf(node: unknown): number | undefined {
   return (node as { range?: readonly number[] } | null)?.range?.[0];
 }

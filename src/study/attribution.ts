@@ -1,4 +1,4 @@
-/** Splits the difference between MQTT and Resonance into filtering, transport and payload, by the protocols that lie between. */
+/** A cause of the difference between MQTT and Resonance, isolated by the intermediate protocols. */
 import type { Arm, Measures } from "../experiment/sweep/study.ts";
 import { simulatedOf } from "../verdict/spread.ts";
 import type { Estimate, IntervalMethod } from "./estimate.ts";
@@ -16,12 +16,12 @@ export interface Step {
   readonly ratio: Estimate;
 }
 
-/** Counts per message that differ by more than this factor are a difference in design, not chance. Own choice. */
+/** Message counts that differ by more than this factor indicate different filtering, not noise. Our choice. */
 const DIFFERENT = 1.25;
-/** Forwarding differs from this factor on: a flood against a tree. Own choice. */
+/** Forwarding counts that differ by this factor indicate different routing, such as a flood against a tree. Our choice. */
 const OTHER_ROUTE = 2;
 
-/** What tells two protocols apart, as means over the seeds. */
+/** Messages per run, and transmissions and payload bytes per message, over all seeds. */
 function traitsOf(arm: Arm) {
   const seeds = simulatedOf(arm);
   const sum = (of: (measures: Measures) => number | undefined) => seeds.reduce((all, one) => all + (of(one) ?? 0), 0);
@@ -51,7 +51,7 @@ export function stepsBetween(
   const traits = new Map(arms.map((arm) => [arm, traitsOf(arm)]));
   const [start, end] = [traits.get(mqtt)!, traits.get(resonance)!];
   const distance = (arm: Arm) => factorBetween(traits.get(arm)!.messages, end.messages);
-  /** Of a kind, those whose filter passes about as many messages as Resonance's, or comes closest. */
+  /** The arms of a kind whose message count is closest to Resonance's. */
   const matching = (kind: string) => {
     const own = arms.filter((arm) => arm.kind === kind && arm !== mqtt && Number.isFinite(distance(arm)));
     const least = Math.min(...own.map(distance));

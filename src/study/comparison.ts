@@ -18,7 +18,7 @@ export interface ComparedArm {
   readonly arm: string;
   readonly protocol: string;
   readonly kind: string;
-  /** The swept settings that are its own. */
+  /** Its swept settings other than the factors. */
   readonly settings: Parameters;
   /** Seeds that it was simulated with. */
   readonly n: number;
@@ -61,7 +61,7 @@ export const LIFETIME = "lifeDays.firstDead";
 const TRAFFIC = ["transmissions", "bytesOnAir", "deliveryRatio", "latencyS.p50"];
 const INFERENCE = ["tokensPerS", "firstTokenS.p50", "answerS", "answerTokenJ"];
 
-/** Where nodes died during the run, their energy says nothing: the dead draw none. */
+/** With `power`, nodes died during the run, so energy would mislead: dead nodes draw none. */
 const PRIMARY: { readonly [kind in Kind]: string } = {
   firstBattery: LIFETIME,
   batteries: LIFETIME,
@@ -71,7 +71,7 @@ const PRIMARY: { readonly [kind in Kind]: string } = {
   tokenTime: "tokensPerS",
 };
 
-/** So many arms of Resonance get a row of ratios; of more, only the best. Own choice. */
+/** With more Resonance arms than this, only the best gets a row of ratios. Our choice. */
 const PAIRS_MAX = 3;
 
 /** Compares all arms of a study that have results. No seed is set aside for choosing settings. */

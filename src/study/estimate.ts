@@ -1,4 +1,4 @@
-/** Estimates over seeds, with 95 % intervals. The seed is the unit of replication. */
+/** Estimates of metrics and their ratios over seeds, with 95 % intervals. The seed is the unit of replication. */
 import tQuantile from "@stdlib/stats-base-dists-t-quantile";
 import { exp } from "../../sim/base/maths.ts";
 import { logRatios } from "../experiment/statistics/comparison.ts";
@@ -29,14 +29,14 @@ export function methodOf({ seeds, arms, isUntilCertain }: Study): IntervalMethod
     : "student";
 }
 
-/** The mean of one value a seed; `undefined` without a value. */
+/** The mean of per-seed values; `undefined` if there are none. */
 export function meanEstimate(bySeed: readonly (number | undefined)[], method: IntervalMethod): Estimate | undefined {
   const sample = sampleOf(bySeed.filter((value) => value !== undefined));
   const { mean, deviation } = sample;
   const n = sample.sorted.length;
   if (n === 0 || Number.isNaN(mean)) return undefined;
   if (n < 2 || method === "none" || !Number.isFinite(mean)) return { mean, n };
-  // The sample's deviation is divided by n, so s / √n is it over √(n − 1).
+  // `deviation` uses the divisor n, so the standard error is deviation / √(n − 1).
   const radius = (tQuantile(1 - ALPHA / 2, n - 1) * deviation) / Math.sqrt(n - 1);
   const interval = method === "student" ? { low: mean - radius, high: mean + radius } : intervalOf(sample, ALPHA);
   return Number.isFinite(interval.high) ? { mean, interval, n } : { mean, n };

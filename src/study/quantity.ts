@@ -1,4 +1,3 @@
-/** What tables and figures show of an arm: a metric's value in each seed, and its estimate over the seeds. */
 import type { Arm, Measures } from "../experiment/sweep/study.ts";
 import { missedBy } from "../verdict/alarms.ts";
 import { missesOf } from "../verdict/misses.ts";

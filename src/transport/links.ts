@@ -1,52 +1,49 @@
-/** Links to neighbours over sockets: what a host needs of them, whatever carries the frames. */
+/** Interface of socket-based links to neighbours, implemented for UDP and TCP. */
 import { type EventEmitter, once } from "node:events";
 import type { Address } from "../../sim/host.ts";
 import type { Heard } from "./published/heard.ts";
 import type { Outlet } from "./published/outlet.ts";
 import { type Endpoint, textOf } from "./socket-address.ts";
 
-/** A node at the other end of a link. */
 export interface Peer {
   readonly address: Address;
   readonly name: string;
   readonly endpoint: Endpoint;
 }
 
-/** What became of a frame that was handed over. */
 export type Handover =
   | "sent"
-  | "waited-for-link" // it is sent once the link stands
+  | "waited-for-link" // queued until the link is up
   | "too-long"
-  | "untranslatable" // a published program has no such message
-  | "overflow" // too much waits already
-  | "unlinked"; // nobody is there
+  | "untranslatable" // no equivalent in the reference programs' format
+  | "overflow" // the send buffer is full
+  | "unlinked"; // no such link
 
-/** What links to published programs need to know. */
+/** Options for interoperating with the published reference programs. */
 export interface PublishedOptions {
-  /** Gateways take what published senders say; others do not. */
+  /** Only gateways accept messages from reference senders. */
   readonly isGateway?: boolean;
-  /** Left out where no peer is a published program. */
+  /** Absent if no peer is a reference program. */
   readonly outlet?: Outlet | undefined;
 }
 
-/** What came in and was not taken. */
+/** Why incoming data was rejected. */
 export type LinkFault =
-  | "stranger" // from somebody who is no neighbour
-  | "malformed" // no frame
-  | "too-long"; // a stream announced more than a frame may have: it was closed
+  | "stranger" // not from a neighbour
+  | "malformed" // not a valid frame
+  | "too-long"; // the announced length exceeded the limit; the stream was closed
 
-/** What links tell of. */
 export interface LinkListener {
-  /** A frame arrived, in an array of its own. */
+  /** The listener owns the array. */
   frame(frame: Uint8Array, from: Address): void;
   refused(fault: LinkFault): void;
-  /** Something was said that is no frame: by a published program, or by a neighbour of another embedding space. */
+  /** A message from a reference program, or from a neighbour with another embedding space. */
   heard(what: Heard): void;
-  /** A link came up or went down; of datagrams, never. */
+  /** A link went up or down; never called for UDP. */
   changed(): void;
 }
 
-/** Frames over all links of a node. Bytes are those that the other end reads, without what carries them. */
+/** Totals over a node's links. Bytes exclude transport overhead. */
 export interface LinkCounts {
   framesSent: number;
   bytesSent: number;
@@ -54,20 +51,20 @@ export interface LinkCounts {
   bytesReceived: number;
 }
 
-/** Open sockets to all neighbours. */
+/** A node's open sockets to all its neighbours. */
 export interface Links {
   readonly counts: Readonly<LinkCounts>;
-  /** Frames that found no link and still wait for it, or waited in vain. */
+  /** Frames still queued for a link that is down, or dropped from that queue. */
   readonly unsent: number;
-  /** Where it listens, the port that it got included. */
+  /** The local endpoint, with the actual port. */
   readonly endpoint: Endpoint;
-  /** Whether a frame can be sent to every neighbour now. */
+  /** Whether all neighbours are reachable now. */
   readonly isReady: boolean;
-  /** Says who the neighbours are; nothing can be sent before. To be called once. */
+  /** Sets the neighbours. Call once, before sending. */
   linkTo(peers: readonly Peer[]): void;
-  /** Sends a frame, which must not change any more. */
+  /** Sends a frame, which must not be modified afterwards. */
   send(to: Address, frame: Uint8Array): Handover;
-  /** Closes everything. Nothing is told any more. */
+  /** Closes all sockets; no callbacks follow. */
   stop(): Promise<void>;
 }
 
@@ -75,10 +72,10 @@ export function noCounts(): LinkCounts {
   return { framesSent: 0, bytesSent: 0, framesReceived: 0, bytesReceived: 0 };
 }
 
-/** An address that cannot be listened on. */
+/** Thrown if a socket cannot listen on an address. */
 export class ListenError extends Error {
   override readonly name = "ListenError";
-  /** The system's own name for it, such as EADDRINUSE. */
+  /** The system error code, such as EADDRINUSE. */
   readonly code: string;
 
   constructor(endpoint: string, cause: NodeJS.ErrnoException) {
@@ -94,7 +91,10 @@ const REASONS: { readonly [code: string]: string } = {
   EACCES: "the system does not permit it",
 };
 
-/** Waits until a server or a socket listens at this endpoint, as it was just asked to. @throws ListenError */
+/**
+ * Waits until a server or socket is listening.
+ * @throws ListenError
+ */
 export async function listening(socket: EventEmitter, endpoint: Endpoint): Promise<void> {
   await once(socket, "listening").catch((error) => Promise.reject(new ListenError(textOf(endpoint), error)));
 }

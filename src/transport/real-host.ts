@@ -1,6 +1,6 @@
 /**
- * A host over real sockets: the same nodes that run in the simulation, between processes and machines. Frames go over
- * links to neighbours (UDP or TCP), byte streams over TCP; whatever tells the time is a {@link Clock}.
+ * Runs the simulation's protocol nodes on real sockets. Frames use UDP or TCP links to neighbours, byte streams use TCP, and time comes
+ * from a {@link Clock}.
  */
 import type { Address, Fact, ProtocolNode, StreamId, Work } from "../../sim/host.ts";
 import type { WatchedHost } from "../../sim/protocol/resonance/handshake/port.ts";
@@ -8,19 +8,18 @@ import type { Alarm, Clock } from "./clock/clock.ts";
 import type { Handover, Links } from "./links.ts";
 import { type StreamTarget, TcpStreams } from "./tcp/tcp-streams.ts";
 
-/** What a node did that an observer may want to see. */
+/** Callbacks for a node's activity. */
 export interface HostObserver {
   published?(ordinal: number, timestampMs: number): void;
-  /** @param label what a published program says that its state is of */
+  /** @param label the label that a reference program attached */
   delivered?(origin: string, timestampMs: number, value: number, hops: number, label?: string): void;
   noted?(fact: Fact): void;
-  /** Something that people should know of a neighbour, in words that follow its name. They may be the neighbour's own. */
+  /** A notice about a neighbour, phrased to follow its name. It may contain text from that neighbour. */
   told?(about: string, words: string): void;
-  /** Nobody takes byte streams at the gateway's address. */
+  /** A stream to the gateway's address failed to connect. */
   unanswered?(at: string): void;
 }
 
-/** A node's place in the mesh. */
 export interface Neighbourhood {
   readonly links: Pick<Links, "send">;
   /** Ascending. */
@@ -33,22 +32,21 @@ export interface RealHostOptions {
   readonly isGateway?: boolean;
   readonly isLeaf?: boolean;
   readonly clock: Clock;
-  /** Draws in [0, 1). */
+  /** Uniform in [0, 1). */
   readonly random: () => number;
-  /** Left out: there are no neighbours, and a frame is dropped. */
+  /** Without it there are no neighbours, and frames are dropped. */
   readonly mesh?: Neighbourhood;
-  /** Left out: streams are opened to this machine. `none`: they cannot be. */
+  /** Destination of streams. Default: this machine. `none` disables them. */
   readonly gateway?: StreamTarget | "none";
-  /** The name of a neighbour. */
   readonly nameOf?: (neighbour: Address) => string | undefined;
-  /** How long work takes beside the doing, µs; left out: no longer. */
+  /** Extra delay for modelled work. Default: none. */
   readonly workUs?: (work: Work) => number;
   readonly observer?: HostObserver;
-  /** Told what a node's reaction threw; left out: it is thrown on. */
+  /** Receives exceptions from the node's handlers. Default: they are rethrown. */
   readonly failed?: (error: unknown) => void;
 }
 
-/** A protocol asks for a byte stream where there can be none. */
+/** Thrown if a protocol opens a stream while streams are disabled. */
 export class NoStreamsError extends Error {
   override readonly name = "NoStreamsError";
   constructor() {
@@ -60,7 +58,7 @@ export class RealHost implements WatchedHost {
   readonly name: string;
   readonly isGateway: boolean;
   readonly isLeaf: boolean;
-  /** Over sockets neighbours are told apart. */
+  /** Socket links are point-to-point. */
   readonly sharedMedium = false;
   readonly streams: TcpStreams;
   readonly #options: RealHostOptions;
@@ -84,14 +82,14 @@ export class RealHost implements WatchedHost {
     );
   }
 
-  /** Gives the host its node and boots it. */
+  /** Attaches and starts a node. */
   run(node: ProtocolNode): void {
     this.#node = node;
     this.react(() => node.start());
     this.streams.serve();
   }
 
-  /** Lets the node react to something; nothing happens where there is none (any more). */
+  /** Runs a handler on the node, if one is attached. */
   react(reaction: (node: ProtocolNode) => void): void {
     if (this.#node === undefined) return;
     try {
@@ -102,7 +100,7 @@ export class RealHost implements WatchedHost {
     }
   }
 
-  /** Ends timers and streams. The node hears nothing more. */
+  /** Cancels timers, closes streams and detaches the node. */
   async stop(): Promise<void> {
     this.#node = undefined;
     for (const alarm of this.#timers.values()) alarm.cancel();
@@ -130,7 +128,7 @@ export class RealHost implements WatchedHost {
     this.#tell(token, [this.#handOver(to, frame)]);
   }
 
-  /** Over links: one frame on each. It counts as sent where any of them took it, or there is none. */
+  /** Sends a copy on each link. Counts as sent if any link accepts it, or there is none. */
   broadcast(frame: Uint8Array, token: number, except?: Address): void {
     const to = this.neighbours().filter((neighbour) => neighbour !== except);
     const handovers = to.map((neighbour) => this.#handOver(neighbour, frame));
@@ -186,7 +184,7 @@ export class RealHost implements WatchedHost {
     this.#options.observer?.told?.(this.#options.nameOf?.(about) ?? `node ${about}`, words);
   }
 
-  /** Samples come one by one here: every one is looked at afresh. */
+  /** Samples are scanned one at a time, so there is nothing to rescan. */
   rescanSamples(): void {}
 
   #handOver(to: Address, frame: Uint8Array): Handover {
@@ -195,7 +193,7 @@ export class RealHost implements WatchedHost {
     return handover;
   }
 
-  /** Nothing is acknowledged here: what the sockets took is sent. */
+  /** There are no link-layer ACKs: a frame accepted by a socket counts as sent. */
   #tell(token: number, handovers: readonly Handover[]): void {
     const isSent = handovers.includes("sent") || handovers.includes("waited-for-link");
     const outcome = isSent ? "sent" : "dropped";

@@ -1,4 +1,4 @@
-/** One node of a mesh on real sockets: its host, its links and its samples, from opening to the end. */
+/** A mesh node on real sockets: owns its host, links and sampler from start to stop. */
 import { US_PER_MS } from "../../sim/base/units.ts";
 import type { Address, Fact, Protocol } from "../../sim/host.ts";
 import { otherSpace } from "../../sim/protocol/resonance/handshake/port.ts";
@@ -12,42 +12,41 @@ import type { Endpoint } from "./socket-address.ts";
 import { TcpLinks } from "./tcp/tcp-links.ts";
 import { UdpLinks } from "./udp/udp-links.ts";
 
-/** Who the node is, and what it runs. */
+/** A node's identity, neighbours and protocol. */
 export interface NodePlan extends Pick<RealHostOptions, "name" | "random"> {
   readonly address: Address;
   readonly isGateway: boolean;
-  /** Whether it passes nothing on for others; left out: it does. */
+  /** A leaf does not forward. Default: false. */
   readonly isLeaf?: boolean;
   /** Ascending by address. */
   readonly neighbours: readonly Pick<Peer, "name" | "address">[];
   readonly nextHopToGateway: Address | undefined;
-  /** What tells its network from others: 32 bits. */
+  /** 32-bit network identifier. */
   readonly space: number;
   readonly protocol: Protocol;
-  /** How published programs are told its states; left out where they cannot be. */
+  /** Translation for the reference programs, if the protocol has one. */
   readonly outlet?: Outlet | undefined;
 
-  /** When it boots, µs of the run. */
+  /** Boot time since the start of the run. */
   readonly bootUs: number;
   readonly samples: SampleSource | undefined;
 }
 
 export interface NodeOptions extends Pick<RealHostOptions, "clock" | "gateway" | "workUs" | "observer"> {
   readonly endpoint: Endpoint;
-  /** What becomes of a frame that arrives; left out: the node hears it at once. */
+  /** Intercepts incoming frames. Default: deliver at once. */
   readonly arrived?: (frame: Uint8Array, from: Address, hear: (frame: Uint8Array, from: Address) => void) => void;
-  /** A link came up or went down. */
+  /** Called when a link goes up or down. */
   readonly linksChanged?: () => void;
-  /** Told what a node's reaction threw. */
+  /** Receives exceptions from the node's handlers. */
   readonly failed: (error: unknown) => void;
 }
 
-/** What a node has done so far. */
 export interface NodeCounts extends LinkCounts {
   readonly published: number;
   readonly delivered: number;
   readonly facts: ReadonlyMap<Fact, number>;
-  /** What came in and was not taken. */
+  /** Rejected input, by reason. */
   readonly refused: ReadonlyMap<LinkFault, number>;
 }
 
@@ -89,7 +88,10 @@ export class RealNode {
     this.#sampler = samples && new Sampler({ clock, source: samples, sampleUs, react });
   }
 
-  /** Opens the sockets; nothing is sent yet. @throws ListenError */
+  /**
+   * Opens the sockets without sending.
+   * @throws ListenError
+   */
   static async open(plan: NodePlan, options: NodeOptions): Promise<RealNode> {
     const refused = new Map<LinkFault, number>();
     let node: RealNode | undefined;
@@ -115,12 +117,12 @@ export class RealNode {
     return node;
   }
 
-  /** Where it listens. */
+  /** The local endpoint. */
   get endpoint(): Endpoint {
     return this.#links.endpoint;
   }
 
-  /** Whether all its neighbours can be sent to. */
+  /** Whether all neighbours are reachable. */
   get isReady(): boolean {
     return this.#links.isReady;
   }
@@ -136,13 +138,13 @@ export class RealNode {
     };
   }
 
-  /** Says where its neighbours are, and boots it when its time has come. To be called once. */
+  /** Sets the neighbours' endpoints and schedules the boot. Call once. */
   start(peers: readonly Peer[]): void {
     this.#links.linkTo(peers);
     this.#boots = this.#options.clock.at(this.#plan.bootUs, () => this.#boot());
   }
 
-  /** Ends everything and closes the sockets. */
+  /** Stops the node and closes its sockets. */
   async stop(): Promise<void> {
     this.#boots?.cancel();
     this.#sampler?.stop();
@@ -158,7 +160,7 @@ export class RealNode {
     }
   }
 
-  /** What no node of the protocol said goes straight to who watches. */
+  /** Messages from outside the protocol go straight to the observer. */
   #hear(heard: Heard): void {
     if (heard.kind === "greeting") return;
     const { source } = heard;
@@ -171,13 +173,13 @@ export class RealNode {
     } else {
       this.host.note("space-mismatch");
       const words = otherSpace(heard.theirs, this.host.name, heard.own);
-      // Its next frames say the same again.
+      // Suppress repeats of the same notice.
       if (`${source} ${words}` !== this.#lastTold) this.#observer.told?.(source, words);
       this.#lastTold = `${source} ${words}`;
     }
   }
 
-  /** Counts, and passes on to who watches. */
+  /** Wraps an observer with the node's counters. */
   #counting(watching: HostObserver = {}): HostObserver {
     return {
       published: (...what) => {

@@ -1,13 +1,13 @@
-/** Takes a sensor's samples as their time comes, one by one, and has the node decide on each. */
+/** Feeds a sensor's samples to a node as they become due. */
 import type { ProtocolNode, SampleBlock } from "../../sim/host.ts";
 import type { Alarm, Clock } from "./clock/clock.ts";
 
-/** A node's samples, in the order of time: what a sensor model gives. */
+/** A node's samples in time order, as provided by a sensor model. */
 export interface SampleSource {
   readonly count: number;
-  /** The instant of a sample, µs of the run. */
+  /** Time of a sample since the start of the run. */
   timeUs(ordinal: number): number;
-  /** How many samples are taken strictly before this instant. */
+  /** Number of samples strictly before an instant. */
   countBefore(runUs: number): number;
   /** Fills the arrays from index 0 with the samples [from, to). */
   read(from: number, to: number, values: Float64Array, labels: Uint8Array): void;
@@ -16,7 +16,7 @@ export interface SampleSource {
 export interface SamplerParts {
   readonly clock: Clock;
   readonly source: SampleSource;
-  /** How long a sample is computed on beside the doing, µs. */
+  /** Extra processing delay per sample. */
   readonly sampleUs: number;
   react(reaction: (node: ProtocolNode) => void): void;
 }
@@ -29,7 +29,6 @@ export class Sampler {
     this.#parts = parts;
   }
 
-  /** The node is up: it sees the samples from now on. */
   start(): void {
     this.#await(0);
   }
@@ -38,7 +37,7 @@ export class Sampler {
     this.#next?.cancel();
   }
 
-  /** Samples whose time passed meanwhile (the machine slept) were never taken. */
+  /** Skips samples that are already past, as after the machine has slept. */
   #await(after: number): void {
     const { clock, source } = this.#parts;
     const ordinal = Math.max(after, source.countBefore(clock.runUs()));

@@ -1,8 +1,7 @@
 /**
- * A node on a clock that is stepped from outside, so that a mesh of processes does the same every time: whoever steps the
- * clocks lets all nodes act up to one instant, waits until every frame sent has come, and goes on to the next instant at
- * which any of them has something to do. What came meanwhile was sent at the instant just past, and is heard one latency
- * later: the frames of the lowest address first.
+ * Lockstep execution makes a mesh of processes deterministic. A coordinator advances all clocks to one instant, waits for all sent frames
+ * to arrive, and moves on to the next instant at which any node has work. Frames are delivered one latency after the instant of sending,
+ * lowest sender address first.
  */
 import type { Address } from "../../sim/host.ts";
 import type { SteppedClock } from "./clock/stepped-clock.ts";
@@ -15,17 +14,17 @@ interface Waiting {
 export class Stepping {
   readonly #clock: SteppedClock;
   readonly #latencyUs: number;
-  /** In the order in which they came. */
+  /** In arrival order. */
   #waiting: Waiting[] = [];
   #arrived = 0;
 
-  /** @param latencyUs from a frame's sending to its being heard */
+  /** @param latencyUs delay from sending to delivery */
   constructor(clock: SteppedClock, latencyUs: number) {
     this.#clock = clock;
     this.#latencyUs = latencyUs;
   }
 
-  /** When this node has something to do next, µs of the run; undefined: never, unless it hears something. */
+  /** Run time of this node's next event; `undefined` if there is none. */
   get nextUs(): number | undefined {
     const heardUs = this.#clock.runUs() + this.#latencyUs;
     const { nextUs } = this.#clock;
@@ -33,17 +32,17 @@ export class Stepping {
     return nextUs === undefined ? heardUs : Math.min(nextUs, heardUs);
   }
 
-  /** A frame came, to be heard in the steps to come. */
+  /** Queues a frame for a later step. */
   arrived(frame: Uint8Array, from: Address, hear: (frame: Uint8Array, from: Address) => void): void {
     this.#arrived++;
     this.#waiting.push({ from, hear: () => hear(frame, from) });
   }
 
   /**
-   * Lets time pass up to this instant.
-   * @param framesBefore how many frames had come here in all when the mesh was still: a neighbour may have made this step
-   *   already, and what it sent is of this instant, not of the one before
-   * @throws StepError where the instant is past, or no whole number
+   * Advances to an instant.
+   * @param framesBefore total frames received when the mesh was last quiescent; later ones come from neighbours that have already made this
+   * step
+   * @throws StepError if the instant is past or not an integer
    */
   stepTo(runUs: number, framesBefore = this.#arrived): void {
     const heardUs = this.#clock.runUs() + this.#latencyUs;

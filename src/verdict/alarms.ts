@@ -1,4 +1,4 @@
-/** Which alarms an arm missed: each counts once, however many nodes and worlds had it. */
+/** Statistics of an arm's missed alarms. A logged alarm counts once, however many nodes and runs replay it. */
 import type { Interval } from "../experiment/statistics/interval.ts";
 import { type Counted, shareInterval } from "../experiment/statistics/share.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
@@ -6,38 +6,38 @@ import { isWriter } from "./contest.ts";
 import { missesOf } from "./misses.ts";
 import { type Spread, simulatedOf, spreadOf, typicalOf } from "./spread.ts";
 
-/** An alarm of a log, over all nodes and worlds that had it. */
+/** One alarm of a log, aggregated over nodes and runs. */
 export interface LoggedAlarm {
-  /** Whose it is in the log; "" where the log tells no nodes apart. */
+  /** Its node in the log; "" if the log has none. */
   readonly source: string;
-  /** When it began, in the log's own time, ms since 1970 UTC. */
+  /** Onset in the log's time, since the Unix epoch. */
   readonly startMs: number;
   readonly lastsS: number;
-  /** How often it was simulated, and how often it went unnoticed then. */
+  /** How often it was simulated, and how often missed. */
   readonly times: number;
   readonly missed: number;
-  /** How late it was noticed, and for how long believed in after its end, s: the worst case of all. `undefined` where it never was. */
+  /** Worst detection delay, and worst time that the sink's estimate stayed in alarm after its end; `undefined` if never detected. */
   readonly delayS: number | undefined;
   readonly staleS: number | undefined;
 }
 
-/** What an arm missed in all of its worlds. */
+/** Missed alarms over all runs of an arm. */
 export interface Missed {
-  /** Counted for each node, member and world that had them. */
+  /** Counted per node, subscriber and run. */
   readonly missed: number;
   readonly events: number;
   readonly share: number;
-  /** How the share differs from world to world. */
+  /** Quartiles of the miss rate over runs. */
   readonly spread: Spread;
-  /** How many different things happened. */
+  /** Number of distinct alarms. */
   readonly alarms: number;
-  /** Of these, how many went unnoticed at least once; `undefined` where alarms have no names. */
+  /** Distinct alarms missed at least once; `undefined` unless they come from a log. */
   readonly everMissed: number | undefined;
-  /** Between which shares it lies, with 95 %, for alarms like those seen; `undefined` for a single world of chance. */
+  /** 95 % confidence interval of the miss rate; `undefined` for a single synthetic run. */
   readonly interval: Interval | undefined;
 }
 
-/** What was missed; `undefined` where no event happened, none is defined, or a language model listens to none. */
+/** Computes the statistics; `undefined` without events, and for language models. */
 export function missedBy(arm: Arm): Missed | undefined {
   if (isWriter(arm)) return undefined;
   const counts = simulatedOf(arm).flatMap((world) => missesOf(world) ?? []);
@@ -58,7 +58,7 @@ export function missedBy(arm: Arm): Missed | undefined {
   return { missed, events, share, spread, alarms, everMissed: undefined, interval };
 }
 
-/** The different alarms of a log, in the order of time; none where alarms have no names. */
+/** Returns a log's distinct alarms in time order; empty for synthetic sensors. */
 export function loggedAlarms({ fates = [] }: Pick<Arm, "fates">): readonly LoggedAlarm[] {
   const all = fates.flatMap((world) => world ?? []);
   const byAlarm = Map.groupBy(all, ({ source, startMs }) => `${startMs} ${source}`);
@@ -76,7 +76,7 @@ export function loggedAlarms({ fates = [] }: Pick<Arm, "fates">): readonly Logge
     .toSorted((a, b) => a.startMs - b.startMs || (a.source < b.source ? -1 : 1));
 }
 
-/** From the end of an alarm until its audience no longer believed in it, s: the longest of each world, typically; `undefined` where that is not known. */
+/** Median over runs of the longest time that the sink's estimate stayed in alarm after one ended, if known. */
 export function staleS(arm: Arm): number | undefined {
   return typicalOf(arm, ({ staleAlarmS }) => staleAlarmS?.max);
 }

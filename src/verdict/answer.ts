@@ -1,4 +1,7 @@
-/** What a finding lets one say: who is recommended, and claims about who was compared, each with its range. */
+/**
+ * Turns a finding into a recommendation and claims with confidence intervals. Text is generated from the claims, and `npm run
+ * check:answers` tests them on unseen seeds.
+ */
 import { quotientsOf } from "../experiment/statistics/comparison.ts";
 import { type Interval, intervalOf, sampleOf } from "../experiment/statistics/interval.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
@@ -9,7 +12,7 @@ import { halfLifeYears, LIFE_TOLD_MAX, lifeYears, MARGIN } from "./need.ts";
 import { spreadOf } from "./spread.ts";
 import { ERROR_MAX, isSettled } from "./verdict.ts";
 
-/** The answer for one set of circumstances. */
+/** Builds the answer for one factor combination. */
 export function answerOf(finding: Finding): Answer {
   const { kind, rivals, third, comparison } = finding;
   const arms = [...rivals.map(({ arm }) => arm), ...(third === undefined ? [] : [third.arm])];
@@ -32,7 +35,7 @@ export function answerOf(finding: Finding): Answer {
   };
 }
 
-/** Who is better than all others that were compared, or several that make no difference; nobody while that is open. */
+/** Returns the best arm, or several equivalent ones; none while the comparison is open. */
 export function recommendedIn({ outcome, rivals, third }: Finding): readonly Arm[] {
   if (outcome === "open" || outcome === "undecided" || outcome === "none") return [];
   const [less, more] = rivals;
@@ -46,7 +49,7 @@ export function recommendedIn({ outcome, rivals, third }: Finding): readonly Arm
   return third?.comparison.outcome === "equal" ? [...best, third.arm] : best;
 }
 
-/** What an arm itself came to in these worlds. */
+/** Claims about one arm's lifetime and miss rate. */
 function claimsOf(arm: Arm, positions: readonly number[]): readonly Claim[] {
   const worlds = positions.flatMap((position) => arm.worlds[position] ?? []);
   const lives = (quantity: ClaimedQuantity, of: typeof lifeYears): readonly Claim[] => {
@@ -75,8 +78,7 @@ function claimsOf(arm: Arm, positions: readonly number[]): readonly Claim[] {
 }
 
 /**
- * Between which years the life in the typical of these worlds lies; without an upper end where nobody plans so far. `undefined`
- * where worlds are too few.
+ * Confidence interval of the typical lifetime in years, unbounded above if it reaches the planning horizon; `undefined` with too few runs.
  */
 export function lifeRange(
   arm: Arm,
@@ -90,7 +92,7 @@ export function lifeRange(
   return { low: Math.max(0, low), high: high >= LIFE_TOLD_MAX ? Number.POSITIVE_INFINITY : high };
 }
 
-/** Worlds that play a log all play the same one, and the next weeks are others: nothing is said more exactly than the margin. */
+/** All runs replay the same log but future data will differ, so widen by the margin. */
 function forOtherLogs({ low, high }: Interval, { fates }: Arm): Interval {
   return fates === undefined ? { low, high } : { low: low * (1 - MARGIN), high: high * (1 + MARGIN) };
 }

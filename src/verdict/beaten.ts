@@ -1,4 +1,4 @@
-/** Whose further worlds would change nothing: protocols that others beat so clearly that neither the verdict nor a figure turns. */
+/** Early elimination: finds arms so clearly beaten that more seeds would change neither the conclusion nor a reported figure. */
 import { isFarMore } from "../experiment/statistics/far-more.ts";
 import type { Arm, Study } from "../experiment/sweep/study.ts";
 import type { ChoiceRule } from "./choice.ts";
@@ -10,18 +10,15 @@ import { type Kind, kindOf, meanNeedOf } from "./need.ts";
 import { type Best, bestOf, failingOf, type MayMiss, missedShare, type Service, serviceIn } from "./service.ts";
 import { silenceMapOf } from "./silence-map.ts";
 
-/** Nobody can do better. */
 const PERFECT: Best = { delivered: 1, missed: 0 };
-/** A verdict compares two contestants. */
 const COMPARED = 2;
 
 /**
- * Ids of the arms that need no further worlds: in each of at least so many, another arm of the same contestant, or arms of two
- * others, needed far less, and those do the work even beside one that misses nothing. Who remains is at least as attentive, and
- * whether it does the work would be the same beside a perfect one, so that no arm that is left out is the measure for others.
- *
- * None where a study is asked for figures of every arm: expectations, settings varied alone, a map of when silence pays.
- * @param worlds so many at least
+ * Returns the ids of arms that need no more seeds.
+ * An arm is beaten if, on each of at least `worlds` seeds, another arm of its contestant, or arms of two other contestants, cost far less
+ * and meet the reliability target even relative to a perfect arm. A remaining arm must miss no more alarms, and removing arms must not
+ * change which others meet the target.
+ * Empty if the study reports figures for every arm: expectations, sensitivity analysis or a suppression map.
  */
 export function beatenIn(study: Study, worlds: number): ReadonlySet<string> {
   const isOfFigures = study.expect !== undefined || study.flip !== undefined || silenceMapOf(study) !== undefined;
@@ -54,7 +51,7 @@ function beatenAmong(arms: readonly Arm[], { kind, worlds, mayMiss }: Rule): rea
   return [...beaten].filter((arm) => left.some((other) => isAsAttentive(other, arm))).map(({ id }) => id);
 }
 
-/** Whether a perfect arm beside these would change which of them do the work. */
+/** Whether the same arms would meet the target if a perfect arm were added. */
 function isMeasuredAlike(arms: readonly Arm[], mayMiss: MayMiss): boolean {
   const services = arms.map((arm) => serviceIn(arm));
   const best = bestOf(services);
@@ -62,13 +59,13 @@ function isMeasuredAlike(arms: readonly Arm[], mayMiss: MayMiss): boolean {
   return services.every((service) => isAble(service, best) === isAble(service, PERFECT));
 }
 
-/** Whether one missed no larger share in the worlds of the other. */
+/** Compared on the seeds of `other`. */
 function isAsAttentive(one: Arm, other: Arm): boolean {
   const positions = [...other.worlds.keys()].filter((position) => other.worlds[position] !== undefined);
   return missedShare(serviceIn(one, positions)) <= missedShare(serviceIn(other, positions));
 }
 
-/** The arm of each contestant that needs least, the best first. */
+/** The cheapest arm of each contestant, cheapest first. */
 function bestOfEach(arms: readonly Arm[], { of }: Contest, kind: Kind): readonly Arm[] {
   const needs = arms.map((arm) => ({ arm, need: meanNeedOf(arm, kind) }));
   const sorted = needs.toSorted((a, b) => a.need - b.need).map(({ arm }) => arm);

@@ -1,48 +1,42 @@
-/** Each contestant's best setting, chosen in worlds that do not judge it. */
+/** Chooses each contestant's best setting on tuning seeds that are separate from the evaluation seeds. */
 import { isChoosing, partOfLast, worldsUntil } from "../experiment/statistics/choosing.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
 import type { Contest } from "./contest.ts";
 import { type Kind, needOf } from "./need.ts";
 import { bestOf, deliveredShare, failingOf, type MayMiss, missedShare, type Service, Tally } from "./service.ts";
 
-/** Who stands for each contestant, and whom all are measured by. */
+/** Each contestant's best arm, and the reference arms for the reliability target. */
 export interface Choice {
-  /**
-   * The arm of each contestant that needs least of those that do the work; if none does, the one that misses least. The best
-   * contestant first.
-   */
+  /** Per contestant, best first: its cheapest arm that meets the target, or else the one closest to it. */
   readonly chosen: ReadonlyMap<string, Arm>;
-  /** The arm that misses the smallest share of events. */
   readonly attentive: Arm;
-  /** The arm that delivers the largest share. */
   readonly reliable: Arm;
 }
 
-/** What was chosen for one set of circumstances, and where it is judged. */
+/** The tuning result for one factor combination. */
 export interface Judged {
   readonly contest: Contest;
-  /** One for each further world that chose; the last one counts. Empty before the first world is complete. */
+  /** The choice after each tuning seed; the last is current. Empty until a seed is complete. */
   readonly choices: readonly Choice[];
-  /** Whether something is chosen, so that some worlds choose and others judge. */
+  /** Whether tuning is needed, so that seeds are split into tuning and evaluation. */
   readonly hasSettings: boolean;
-  /** Positions of the worlds that judge: all of them where nothing is chosen. */
+  /** Indices of the evaluation seeds; all seeds without tuning. */
   readonly judging: readonly number[];
 }
 
-/** An arm's sums over the worlds that choose. */
+/** Sums over the tuning seeds. */
 interface Record {
   readonly arm: Arm;
   readonly need: number;
   readonly service: Service;
 }
 
-/** By what settings are chosen. */
 export interface ChoiceRule {
   readonly kind: Kind;
   readonly mayMiss: MayMiss;
 }
 
-/** Two are compared, and of sides a third one is looked at: who they are needs no choice up to these numbers. */
+/** Up to this many contestants, or three sides, need no selection. */
 const COMPARED = 2;
 
 export function judgedOf(arms: readonly Arm[], contest: Contest, rule: ChoiceRule): Judged {
@@ -65,21 +59,21 @@ export function judgedOf(arms: readonly Arm[], contest: Contest, rule: ChoiceRul
 }
 
 /**
- * The part of the probability of an error that the last choice has, of all that were looked at.
- * @param nameOf what of a choice is judged
+ * Returns the share of the error probability allotted to the latest choice, among all choices made.
+ * @param nameOf identifies the aspect of a choice that is tested
  */
 export function partOf({ choices, hasSettings }: Judged, nameOf: (choice: Choice) => string): number {
   return hasSettings ? partOfLast(choices.map(nameOf)) : 1;
 }
 
-/** How many worlds must be run until so many more have judged. */
+/** Returns how many seeds must run to gain `judging` more evaluation seeds. */
 export function worldsFor(judging: number, { judging: positions, hasSettings }: Judged, arms: readonly Arm[]): number {
   if (!hasSettings) return judging;
   const last = positions.findLast((position) => arms.every(({ worlds }) => worlds[position] !== undefined));
   return worldsUntil(judging, (last ?? 0) + 1);
 }
 
-/** Whether it gets all worlds: who was clearly beaten stands for nobody. */
+/** Whether an arm has not been eliminated. */
 export function isRunning({ droppedAfter }: Arm): boolean {
   return droppedAfter === undefined;
 }
@@ -88,10 +82,7 @@ interface ContestRule extends ChoiceRule {
   readonly contest: Contest;
 }
 
-/**
- * The choice after each of these worlds.
- * @param from the position in the list from which on choices are wanted
- */
+/** @param from index of the first choice wanted */
 function choicesOf(arms: readonly Arm[], positions: readonly number[], rule: ContestRule, from = 0): readonly Choice[] {
   const records = arms.map((arm) => ({ arm, need: 0, service: new Tally(arm) }));
   return positions.flatMap((position, i) => {
@@ -104,7 +95,7 @@ function choicesOf(arms: readonly Arm[], positions: readonly number[], rule: Con
   });
 }
 
-/** Settings that need at most this much more than the best of a contestant need as little: the one that misses least is then taken. Own choice. */
+/** Settings within this factor of the cheapest are tied, and the one with the fewest misses wins. Our choice. */
 export const AS_LITTLE = 1.02;
 
 function choiceOf(records: readonly Record[], { contest, mayMiss }: ContestRule): Choice {
@@ -131,12 +122,12 @@ function standIn(members: readonly Record[], able: ReadonlySet<Record>): Record 
   return leastBy(least, ({ service }) => missedShare(service));
 }
 
-/** How far an arm is from doing all of the work. */
+/** Distance from perfect delivery and detection. */
 function shortfall(service: Service): number {
   return missedShare(service) + 1 - deliveredShare(service);
 }
 
-/** Of equals the first. */
+/** The first of equals wins. */
 function leastBy(list: readonly Record[], value: (one: Record) => number): Record {
   return list.reduce((least, one) => (value(one) < value(least) ? one : least));
 }

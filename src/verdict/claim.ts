@@ -1,41 +1,37 @@
-/**
- * What an answer says, as data. Sentences are written from claims, and `npm run check:answers` holds them against worlds that the
- * answer never saw.
- */
 import type { Interval } from "../experiment/statistics/interval.ts";
 import type { Kind } from "./need.ts";
 
 /**
- * What is claimed of a protocol in the typical world (the median):
- * - `life`: until the first battery is empty, years; `halfLife`: until half of them are
- * - `missed`: share of the alarms that went unnoticed, over all worlds together
- * - `need`: what is compared (energy, power, bytes, battery changes), divided by what `against` needs
+ * The quantity claimed, as a median over runs:
+ * - `life`: years to the first node death; `halfLife`: until half the batteries are empty
+ * - `missed`: miss rate of alarms, pooled over all runs
+ * - `need`: cost (energy, power, bytes, battery changes) relative to `against`
  */
 export type ClaimedQuantity = "life" | "halfLife" | "missed" | "need";
 
-/** One claim: who, what, how much, how sure. */
+/** An estimate with its confidence interval. */
 export interface Claim {
-  /** Id of the arm: a protocol with its settings. */
+  /** Arm id. */
   readonly arm: string;
-  /** Id of the arm that it is compared with; left out where the quantity is the arm's own. */
+  /** Id of the baseline arm, for relative quantities. */
   readonly against?: string;
   readonly quantity: ClaimedQuantity;
-  /** Of a `need`, what is compared. */
+  /** The cost metric of a `need`. */
   readonly kind?: Kind;
   readonly value: number;
-  /** Between which bounds it lies; in JSON, `null` stands for a bound without end. */
+  /** In JSON, `null` is an infinite bound. */
   readonly range: Interval;
-  /** With which probability the range may be wrong. */
+  /** Probability that the interval misses the true value. */
   readonly error: number;
-  /** Worlds that it rests on. */
+  /** Number of runs. */
   readonly worlds: number;
 }
 
-/** Who is recommended, and what is claimed. */
+/** A recommendation and its supporting claims. */
 export interface Answer {
-  /** Ids of arms: one that is better than all others, or several that make no difference; empty where none can be named. */
+  /** Ids of the best arm or of equivalent ones; empty if none can be named. */
   readonly recommended: readonly string[];
-  /** Whether more worlds would hardly change it. */
+  /** Whether more seeds are unlikely to change it. */
   readonly isSettled: boolean;
   readonly claims: readonly Claim[];
 }

@@ -1,10 +1,9 @@
-/** What is compared in a study of one protocol with one setting: its circumstances, as if they were settings. */
 import type { Study } from "../experiment/sweep/study.ts";
 import { groupsOf } from "./groups.ts";
 
 /**
- * The study as it is judged. Where every set of circumstances has a single arm, nothing could be compared within them; so
- * circumstances then count as settings among which one is best.
+ * If every factor combination has only one arm, there is nothing to compare within it. This returns the study with its factors treated as
+ * tuned parameters in that case.
  */
 export function comparable(study: Study): Study {
   const honest = study.arms.filter(({ readsTruth }) => !readsTruth);

@@ -1,24 +1,23 @@
-/** Between whom a comparison is: arms that are settings of one contestant never compete with each other. */
+/** Groups arms into contestants. Settings of the same contestant are tuned, not compared. */
 import type { Arm } from "../experiment/sweep/study.ts";
 
-/** Which side of "MQTT or Resonance?" a kind of protocol is on. */
+/** The two sides of "MQTT or Resonance?". */
 export type Family = "MQTT" | "Resonance";
 
-/** MQTT, Resonance, or neither of both. */
 export type Side = Family | "other";
 
 export function familyOf(kind: string): Family | undefined {
-  // Behind LoRaWAN's network server readings are published by MQTT.
+  // A LoRaWAN network server publishes readings by MQTT.
   if (["mqtt", "mqtt-deadband", "mqtt-sn", "lorawan"].includes(kind)) return "MQTT";
   return ["resonance", "resonance-por", "resonance-aligned"].includes(kind) ? "Resonance" : undefined;
 }
 
-/** What a kind is judged by, in the plural: alarms that it tells of, or questions that it answers. */
+/** Names the events that a protocol kind is evaluated on. */
 export function eventsOf(kind: string): "alarms" | "questions" {
   return kind === "asking" ? "questions" : "alarms";
 }
 
-/** Whether a kind runs a language model: it is judged by the tokens that it writes, not by messages and alarms. */
+/** Whether a kind runs a language model, and so is evaluated by tokens instead of messages and alarms. */
 export function isWriter({ kind }: Pick<Arm, "kind">): boolean {
   return kind === "inference";
 }
@@ -28,14 +27,14 @@ export function sideOf({ kind }: Pick<Arm, "kind">): Side {
 }
 
 export interface Contest {
-  /** Whether MQTT, Resonance and others compete; else protocols do, or the settings of one protocol. */
+  /** Whether the contestants are MQTT, Resonance and others, rather than protocols or settings. */
   readonly isOfSides: boolean;
-  /** Names the contestant that an arm stands for. */
+  /** Returns an arm's contestant. */
   readonly of: (arm: Arm) => string;
   readonly contestants: readonly string[];
 }
 
-/** Who competes: sides where there are several, else protocols, else settings. */
+/** Chooses the contestants: sides if there are several, else protocols, else settings. */
 export function contestOf(arms: readonly Arm[]): Contest {
   const honest = arms.filter(({ readsTruth }) => !readsTruth);
   const of = [sideOf, ({ protocol }: Arm) => protocol].find((name) => new Set(honest.map(name)).size > 1);

@@ -1,4 +1,4 @@
-/** What the worlds of a study say of what its scenario expects: met, not met, or not certain yet. */
+/** Tests a scenario's `expect` assertions statistically over a study's runs. */
 import { found } from "../experiment/expect/check.ts";
 import type { Expectation } from "../experiment/expect/expectation.ts";
 import { understood } from "../experiment/expect/expected.ts";
@@ -9,48 +9,48 @@ import type { Arm, Parameters, Study } from "../experiment/sweep/study.ts";
 import { simulatedOf, spreadOf } from "./spread.ts";
 import { ERROR_MAX } from "./verdict.ts";
 
-/** `open`: not certain yet. */
+/** `open`: not yet certain. */
 export type ExpectedOutcome = "met" | "not met" | "open";
 
-/** One protocol with one choice of settings. */
+/** The outcome of an expectation for one arm. */
 export interface ExpectedOfArm {
   readonly protocol: string;
-  /** What was swept of its settings, and of its world. */
+  /** The arm's swept values. */
   readonly settings: Parameters;
   readonly outcome: ExpectedOutcome;
-  /** In how many of its worlds it holds. Where it is not known, it does not. */
+  /** Number of runs in which it holds; unknown counts as not holding. */
   readonly holds: number;
   readonly worlds: number;
-  /** Between which bounds the share of all such worlds lies. */
+  /** Confidence bounds on the fraction of runs in which it holds. */
   readonly share: Interval;
-  /** The middle value of the worlds in which it is known, in the expectation's unit. */
+  /** Median of the known values, in the expectation's unit. */
   readonly typical: number | null;
-  /** Whether that is the low end of a range; left out where it is not. */
+  /** Set if that is a worst-case value. */
   readonly isAtWorst?: true;
-  /** Why it is not known in the first world in which it is not. */
+  /** Why the value is unknown, for the first such run. */
   readonly why?: string;
 }
 
-/** An expectation over the worlds of a study. */
+/** The outcome of an expectation over all arms. */
 export interface StudyExpectation {
-  /** As the scenario has it. */
+  /** As written in the scenario. */
   readonly text: string;
   readonly outcome: ExpectedOutcome;
-  /** In which share of worlds it has to hold. */
+  /** Required fraction of runs. */
   readonly wanted: number;
   readonly limit: number;
   readonly unit: string;
-  /** With which probability the outcome may be wrong, however often one looks. */
+  /** Anytime-valid error probability of the outcome. */
   readonly error: number;
   readonly protocols: readonly ExpectedOfArm[];
 }
 
-/** What has come of each expectation so far. One is met where it is with every protocol and every setting that it is about. */
+/** Evaluates each expectation. It is met only if met by every arm that it applies to. */
 export function expectationsOf({ expect, arms }: Pick<Study, "expect" | "arms">): readonly StudyExpectation[] {
   return understood(expect).flatMap((one) => {
     const own = arms.filter(({ protocol }) => one.about?.includes(protocol) ?? true);
     if (own.length === 0) return [];
-    // To call it met wrongly, that arm has to err in which it is not; to call it not met, any of them may.
+    // A false "met" needs an error in one particular arm; a false "not met" can come from any, hence the Bonferroni correction.
     const errors = { low: ERROR_MAX, high: ERROR_MAX / own.length };
     const protocols = own.map((arm) => ofArm(one, arm, errors));
     const { text, worlds: wanted, limit, unit } = one;
@@ -59,15 +59,14 @@ export function expectationsOf({ expect, arms }: Pick<Study, "expect" | "arms">)
   });
 }
 
-/** Whether more worlds would change none of them. */
+/** Whether no expectation is open. */
 export function areDecided(expectations: readonly StudyExpectation[]): boolean {
   return expectations.every(({ outcome }) => outcome !== "open");
 }
 
-/** Beyond so many worlds a forecast is worth nothing. */
 const FORESEEN_MAX = 10_000;
 
-/** How many more worlds it takes at least until it is certain, were it to hold in each; `undefined` where it is, or that is too far. */
+/** Minimum number of further seeds to settle an expectation, if it holds in all of them; `undefined` if it is settled or needs too many. */
 export function worldsLeft({ outcome, wanted, error, protocols }: StudyExpectation): number | undefined {
   if (outcome !== "open") return undefined;
   const isMet = (more: number) =>

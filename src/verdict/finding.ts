@@ -1,4 +1,4 @@
-/** Who needs least of those that do the work, each contestant at its best setting, for one set of circumstances. */
+/** Finds the cheapest contestant that meets the reliability target, each at its best setting, for one factor combination. */
 import {
   type Comparison,
   type ComparisonRule,
@@ -13,51 +13,51 @@ import { type Kind, MARGIN, needOf, quietNeedOf } from "./need.ts";
 import { type Standing, standingOf } from "./standing.ts";
 
 /**
- * A side needs less (`other` is neither MQTT nor Resonance); both are `equal` in practice; `alone`: only one of them does
- * the work; `open`: not yet certain; `undecided`: all worlds are run and it still is not; `none`: there is nothing to compare.
+ * A side that is cheaper (`other` is neither MQTT nor Resonance), or: `equal` within the margin; `alone`, only one meets the target;
+ * `open`, not yet certain; `undecided`, still uncertain after all seeds; `none`, nothing to compare.
  */
 export type Outcome = Side | "equal" | "alone" | "open" | "undecided" | "none";
 
-/** One of the two that are compared. */
+/** One of the two compared arms. */
 export interface Rival extends Standing {
   readonly side: Side;
   readonly arm: Arm;
 }
 
-/** What was found for one set of circumstances. */
+/** The conclusion for one factor combination. */
 export interface Finding {
   readonly circumstances: Parameters;
-  /** What is compared. */
+  /** The cost metric. */
   readonly kind: Kind;
   readonly outcome: Outcome;
-  /** The two that are compared, the one that needs less so far first. */
+  /** The two compared arms, the cheaper so far first. */
   readonly rivals: readonly Rival[];
-  /** Of the first rival with the second. */
+  /** The first against the second. */
   readonly comparison: Comparison | undefined;
-  /** ln(first / second), a value for each world that judges. */
+  /** ln(first / second) for each evaluation seed. */
   readonly ratios: readonly number[];
-  /** The same without the busiest tenth of the time of each; empty where that is not known. */
+  /** The same without each run's busiest tenth; empty if unknown. */
   readonly quietRatios: readonly number[];
-  /** Positions of the worlds that judge. */
+  /** Indices of the evaluation seeds. */
   readonly judging: readonly number[];
-  /** How many other worlds chose the settings; 0 where there was nothing to choose. */
+  /** Number of tuning seeds; 0 without tuning. */
   readonly choosingWorlds: number;
-  /** About how many more worlds may settle it; `undefined` where it is settled, or cannot be foreseen. */
+  /** Estimated further seeds to settle it; `undefined` if settled or unpredictable. */
   readonly moreWorlds: number | undefined;
-  /** Who is neither MQTT nor Resonance, against the first rival that does the work. */
+  /** The best arm that is neither MQTT nor Resonance, against the first rival that meets the target. */
   readonly third: { readonly arm: Arm; readonly comparison: Comparison } | undefined;
 }
 
 export interface FindingRule extends ChoiceRule {
-  /** Probability of a wrong answer to each of two questions: who needs less, and who does not do the work. */
+  /** Error probability for each of two questions: which is cheaper, and which fails the target. */
   readonly alpha: number;
-  /** Whether no more worlds will come. */
+  /** No more seeds will follow. */
   readonly isSpent: boolean;
 }
 
 /**
- * What was found. Where battery life is compared and the first battery lasts as long with both, half of all batteries decide.
- * @param contest between whom; left out: sides, protocols or settings, whichever there are several of
+ * Computes the finding. If times to first node death are equal, median battery life decides.
+ * @param contest default: from {@link defineContest}
  */
 export function findingOf(arms: readonly Arm[], rule: FindingRule, contest: Contest = contestOf(arms)): Finding {
   const judged = judgedOf(arms, contest, rule);
@@ -71,7 +71,7 @@ interface Asked {
   readonly arms: readonly Arm[];
   readonly judged: Judged;
   readonly rule: FindingRule;
-  /** The part of the probability of an error that one comparison has. */
+  /** This comparison's share of the error probability. */
   readonly share: number;
 }
 
@@ -107,7 +107,7 @@ function comparedBy(kind: Kind, { arms, judged, rule, share }: Asked): Finding {
   const [less, more] = isFirstLess ? [a, b] : [b, a];
   const ratios = isFirstLess ? forward : ratiosOf(b, a, judging, kind);
   const comparison = compare(ratios, pairRule);
-  // Either rival may be called out wrongly.
+  // Split alpha, since either rival may be wrongly excluded.
   const half = { ...rule, alpha: rule.alpha / 2 };
   const rivals = [less, more].map((arm) => ({ side: sideOf(arm), arm, ...standingOf(arm, judged, half) }));
   const outcome = outcomeOf(rivals, comparison) ?? unsettled;
@@ -122,14 +122,14 @@ function comparedBy(kind: Kind, { arms, judged, rule, share }: Asked): Finding {
     quietRatios: ratiosOf(less, more, judging, kind, quietNeedOf),
     judging,
     choosingWorlds: judged.hasSettings ? judged.choices.length : 0,
-    // Where 0 are missing, the open question is who does the work: that cannot be foreseen.
+    // With 0 missing, only the reliability target is open, which cannot be forecast.
     moreWorlds: missing ? worldsFor(missing, judged, [a, b]) : undefined,
     third: thirdOf(choice!, rivals, judged, { ...rule, kind }),
   };
   return outcome === unsettled ? finding : (againstThird(finding, judged, { ...half, kind }) ?? finding);
 }
 
-/** Where a third seems to beat both and that is not certain, neither of them is recommended: the third is the open question. */
+/** If a third arm may beat both, recommend neither and make it the open question. */
 function againstThird(finding: Finding, judged: Judged, rule: FindingRule): Finding | undefined {
   const { third, rivals, judging, kind } = finding;
   if (third?.comparison.outcome !== "open" || !(third.comparison.mean < -MARGIN)) return undefined;
@@ -146,7 +146,7 @@ function againstThird(finding: Finding, judged: Judged, rule: FindingRule): Find
   };
 }
 
-/** MQTT and Resonance, or the one of them that was run and who is neither; where neither competes, the two best. */
+/** Returns MQTT and Resonance, with `other` replacing an absent side; without sides, the two best. */
 export function pairOf(choice: Choice | undefined, { isOfSides }: Contest): readonly (Arm | undefined)[] {
   if (choice === undefined) return [];
   const { chosen } = choice;
@@ -154,7 +154,7 @@ export function pairOf(choice: Choice | undefined, { isOfSides }: Contest): read
   return (["MQTT", "Resonance"] as const).map((side) => chosen.get(side) ?? chosen.get("other"));
 }
 
-/** `undefined` while it is open. */
+/** `undefined` while open. */
 function outcomeOf([less, more]: readonly Rival[], { outcome }: Comparison): Outcome | undefined {
   if (less!.state === "out" && more!.state === "out") return "none";
   if (less!.state === "out") return more!.state === "counts" ? "alone" : undefined;
@@ -164,7 +164,7 @@ function outcomeOf([less, more]: readonly Rival[], { outcome }: Comparison): Out
   return less!.side;
 }
 
-/** ln(a / b) of what two need, for each of these worlds that both have. */
+/** Returns ln(cost of a / cost of b) for each seed that both have. */
 export function ratiosOf(
   a: Arm,
   b: Arm,
@@ -187,7 +187,7 @@ function thirdOf({ chosen }: Choice, rivals: readonly Rival[], judged: Judged, r
   if (arm === undefined || best === undefined || rivals.some((rival) => rival.arm === arm)) return undefined;
   if (standingOf(arm, judged, rule).state !== "counts") return undefined;
   const part = partOf(judged, (one) => `${one.chosen.get("other")?.id} ${one.chosen.get(sideOf(best))?.id}`);
-  // It may be compared with either rival.
+  // Alpha is halved, since it may be compared with either rival.
   return {
     arm,
     comparison: compare(ratiosOf(arm, best, judged.judging, kind), { alpha: (alpha * part) / 2, margin: MARGIN }),

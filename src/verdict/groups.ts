@@ -1,7 +1,7 @@
-/** Arms are compared where what was swept of the world agrees. */
+/** Arms are compared only within the same combination of factors. */
 import type { Arm, Parameters } from "../experiment/sweep/study.ts";
 
-/** Arms by their circumstances, in the order in which these are first met. */
+/** Groups arms by their factors, in order of first appearance. */
 export function groupsOf(arms: readonly Arm[]): readonly (readonly Arm[])[] {
   return [...Map.groupBy(arms, ({ circumstances }) => keyOf(circumstances)).values()];
 }

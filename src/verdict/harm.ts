@@ -1,19 +1,19 @@
-/** What a fault did to a protocol: the same worlds with it and without it, seed by seed, so that the difference is the fault's. */
+/** Measures a fault's impact on a protocol from paired runs with and without it. */
 import type { Harm } from "../experiment/common-faults/told.ts";
 import { sumOf } from "../experiment/statistics/averages.ts";
 import type { Arm } from "../experiment/sweep/study.ts";
 import { missesOf } from "./misses.ts";
 
-/** What is compared: worlds by the position of their seed. */
+/** Results by seed index. */
 type Simulated = Pick<Arm, "worlds" | "fates">;
 
 export interface HarmOptions {
-  /** How often the fault strikes in a world. */
+  /** Occurrences of the fault per run. */
   readonly strikes: number;
   readonly durationS: number;
 }
 
-/** @returns `undefined` where no world is known both with the fault and without it */
+/** Computes the impact; `undefined` if no seed has both runs. */
 export function harmOf(struck: Simulated, calm: Simulated, { strikes, durationS }: HarmOptions): Harm | undefined {
   const pairs = struck.worlds.flatMap((world, place) => {
     const usual = calm.worlds[place];
@@ -43,7 +43,7 @@ export function harmOf(struck: Simulated, calm: Simulated, { strikes, durationS 
 type Fates = readonly (readonly [struck: World, calm: World])[];
 type World = NonNullable<NonNullable<Arm["fates"]>[number]>;
 
-/** Alarms that were noticed without the fault, and were missed with it, or noticed later than any without it. */
+/** Counts alarms detected without the fault that, with it, were missed or detected later than any fault-free alarm. */
 function fatesChanged(worlds: Fates): Required<Pick<Harm, "missed" | "late">> {
   const slowestS = worlds.reduce(
     (slowest, [, calm]) => calm.reduce((most, { delayS }) => Math.max(most, delayS ?? 0), slowest),

@@ -1,4 +1,4 @@
-/** Who leads while a study is under way: no verdict, but what the worlds so far say on average. */
+/** The leading arm of a running study, by mean cost ratio and without a significance test. */
 import type { Arm, Study } from "../experiment/sweep/study.ts";
 import { judgedOf } from "./choice.ts";
 import { comparable } from "./comparable.ts";
@@ -7,7 +7,7 @@ import { pairOf, ratiosOf } from "./finding.ts";
 import { groupsOf } from "./groups.ts";
 import { kindOf } from "./need.ts";
 
-/** Who needs less than whom, for one set of circumstances. */
+/** The cheaper and the costlier arm for one factor combination. */
 export interface Lead {
   readonly less: Arm;
   readonly more: Arm;
@@ -15,7 +15,7 @@ export interface Lead {
   readonly mean: number;
 }
 
-/** One for each set of circumstances of which a world is complete. */
+/** Returns a lead for each factor combination with a complete seed. */
 export function leadsIn(study: Study): readonly Lead[] {
   const kind = kindOf(study);
   return groupsOf(comparable(study).arms).flatMap((arms) => {

@@ -1,20 +1,19 @@
-/** What protocols missed of the truth, by whichever count the truth allows. */
+/** Extracts the number of missed events from a run's metrics. */
 import type { Metrics } from "../experiment/result.ts";
 
-/** Alarms and how many of them were missed. */
+/** `missed` out of `of` events. */
 export interface Misses {
   readonly missed: number;
   readonly of: number;
-  /** How many of them one and the same event of the truth is: it counts for each member that should learn of it. */
+  /** Times that each ground-truth event is counted: once per subscriber. */
   readonly each: number;
 }
 
-/** The metrics that tell. */
 export type Counted = Partial<Pick<Metrics, "missedEvents" | "unheardEvents" | "events" | "trueEvents">>;
 
 /**
- * Events that members did not detect or, without a rule of alarm, labelled events from which no reading reached them. `null` where
- * that is not known: nothing says what an event is, none happened, or results are too old to tell.
+ * Counts undetected alarms or, without an alarm rule, labelled events of which no reading arrived. `null` if no events are defined, none
+ * occurred, or the results are too old.
  */
 export function missesOf({ missedEvents, unheardEvents, events, trueEvents }: Counted): Misses | null {
   const missed = missedEvents ?? unheardEvents;

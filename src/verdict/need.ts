@@ -1,39 +1,37 @@
-/** What protocols are compared by, and how it is read from the results of one world. */
+/** The cost metrics by which protocols are compared, and how they are read from a run's results. */
 import { meanOf } from "../experiment/statistics/averages.ts";
 import type { Arm, Measures, Study } from "../experiment/sweep/study.ts";
 import { isWriter } from "./contest.ts";
 import { simulatedOf } from "./spread.ts";
 
 /**
- * Battery changes, where batteries are known: `firstBattery` at the node whose battery is empty first, `batteries` at the middle one.
- * Energy where a scenario asks for it, power where batteries ran empty on the way, bytes on air where links cost no energy. The time
- * that each token takes where all run language models.
+ * `firstBattery` and `batteries`: battery changes per year at the shortest-lived and the median node. `energy` if the scenario requests it,
+ * `power` if nodes died during the run, `bytes` on air if links cost no energy, `tokenTime` for language models.
  */
 export type Kind = "energy" | "power" | "bytes" | "firstBattery" | "batteries" | "tokenTime";
 
 /**
- * Values no further apart than this are not told apart. All protocols meet the same samples and losses, which takes most
- * of the chance out of a difference; what stays is uncertain by a few per cent: another seed, and the typical currents of
- * a data sheet, from which boards differ by as much.
+ * Costs within this margin count as equal. All protocols see the same samples and losses, which removes most of the variance; a few per
+ * cent remain from the seed and from boards that deviate from data-sheet currents.
  */
 export const MARGIN = 0.05;
 
 export const DAYS_A_YEAR = 365.25;
 
-/** Years after which nobody plans with a battery: a life beyond them is told, and compared, as that long. */
+/** Longer lifetimes are reported and compared as this value. */
 export const LIFE_TOLD_MAX = 10;
 
-/** By what all arms of a study are compared. */
+/** Chooses the cost metric for a study. */
 export function kindOf({ arms, verdict }: Pick<Study, "arms" | "verdict">): Kind {
   if (arms.length > 0 && arms.every(isWriter)) return "tokenTime";
   const worlds = arms.flatMap(simulatedOf);
-  // Transmissions that take no time cost no energy: such worlds compare bytes.
+  // Instantaneous transmissions cost no energy, so compare bytes.
   if (!worlds.some(({ airtimeS, energyJ }) => airtimeS > 0 && energyJ > 0)) return "bytes";
   if (verdict?.by !== "energy" && worlds.every(({ lifeDays }) => lifeDays !== null)) return "firstBattery";
   return worlds.some(({ deaths, aliveS }) => deaths > 0 && aliveS > 0) ? "power" : "energy";
 }
 
-/** What an arm needed in one world, in J, W, B, batteries a year or seconds a token. */
+/** Returns a run's cost, in J, W, B, batteries per year or seconds per token. */
 export function needOf(measures: Measures, kind: Kind): number {
   switch (kind) {
     case "bytes":
@@ -51,39 +49,39 @@ export function needOf(measures: Measures, kind: Kind): number {
   }
 }
 
-/** The mean of that over an arm's worlds. */
+/** Returns an arm's mean cost over its runs. */
 export function meanNeedOf(arm: Arm, kind: Kind): number {
   return meanOf(simulatedOf(arm).map((world) => needOf(world, kind)));
 }
 
-/** What it needed in one world without the busiest tenth of the time; `undefined` for all but energy and power, and in results of older versions. */
+/** Returns a run's cost without its busiest tenth; `undefined` except for energy and power, and for older results. */
 export function quietNeedOf(measures: Measures, kind: Kind): number | undefined {
   const { energyJ, busiestTenthJ } = measures;
   if ((kind !== "energy" && kind !== "power") || typeof busiestTenthJ !== "number") return undefined;
   return needOf({ ...measures, energyJ: energyJ - busiestTenthJ }, kind);
 }
 
-/** An energy as power over the time in which nodes were alive: the dead draw nothing, which is no merit. */
+/** Mean power while nodes were alive, so that dead nodes do not count as a saving. */
 export function powerW({ aliveS }: Pick<Measures, "aliveS">, energyJ: number): number {
   return aliveS > 0 ? energyJ / aliveS : 0;
 }
 
-/** Until the first battery of the network is empty, years; infinite without end, `undefined` where no battery is known. */
+/** Time to first node death; Infinity if unlimited, `undefined` without batteries. */
 export function lifeYears({ lifeDays }: Pick<Measures, "lifeDays">): number | undefined {
   return lifeDays === null ? undefined : yearsOf(lifeDays.firstDead);
 }
 
-/** The same, were all that the scenario leaves open unfavourable; `undefined` also in results of older versions. */
+/** The same under worst-case values of unspecified inputs; `undefined` also for older results. */
 export function worstLifeYears({ lifeAtWorstDays }: Pick<Measures, "lifeAtWorstDays">): number | undefined {
   return lifeAtWorstDays ? yearsOf(lifeAtWorstDays.firstDead) : undefined;
 }
 
-/** Until half of the batteries are empty, years. */
+/** Time until half the batteries are empty. */
 export function halfLifeYears({ lifeDays }: Pick<Measures, "lifeDays">): number | undefined {
   return lifeDays === null ? undefined : yearsOf(lifeDays.median);
 }
 
-/** `null` in JSON stands for a life without end. */
+/** In JSON, `null` is an unlimited lifetime. */
 function yearsOf(days: number | null): number {
   return (days ?? Number.POSITIVE_INFINITY) / DAYS_A_YEAR;
 }

@@ -1,9 +1,9 @@
-/** A run as a study of one world, so that one set of rules judges both. */
+/** Wraps a single run as a study, so that the same rules evaluate both. */
 import type { RunResult } from "../experiment/result.ts";
 import type { Arm, Study } from "../experiment/sweep/study.ts";
 import { eventsOf } from "./contest.ts";
 
-/** The study of one world that a run is. Its arms have the names of the protocols as ids. */
+/** Returns a one-seed study whose arm ids are the protocol names. */
 export function studyOfRun(result: RunResult): Study {
   const { scenario, seed, version, sensorUnit, nodes, durationS, warnings, assumptions } = result;
   const { hasExampleAlarms, leavesOpen, warmupS, references, radio } = result;
@@ -32,7 +32,7 @@ export function studyOfRun(result: RunResult): Study {
         ...(alarms !== undefined && { fates: [alarms] }),
       }),
     ),
-    // Nobody answers all questions rightly: who does so about as often as the best does the work.
+    // No protocol answers every question correctly, so the target is relative to the best.
     ...(isAsked && { verdict: { by: "energy", mayMiss: "as-the-best" } }),
     failures: [],
     warnings,

@@ -1,4 +1,4 @@
-/** The one order in which answers, tables and charts name arms. */
+/** The order of arms in all answers, tables and charts. */
 import type { Arm } from "../experiment/sweep/study.ts";
 import { recommendedIn } from "./answer.ts";
 import type { Finding } from "./finding.ts";
@@ -12,8 +12,8 @@ export interface OrderRule {
 }
 
 /**
- * Who is recommended first, then who does the work from little need to much, then the others from few missed alarms to many.
- * @param arms of the same circumstances, with results
+ * Ranks recommended arms first, then those that meet the reliability target by cost, then the rest by miss rate.
+ * @param arms with results and the same factors
  */
 export function inOrder(arms: readonly Arm[], kind: Kind, { finding, mayMiss }: OrderRule): readonly Arm[] {
   const recommended = new Set(finding === undefined ? [] : recommendedIn(finding));
@@ -35,12 +35,11 @@ export function inOrder(arms: readonly Arm[], kind: Kind, { finding, mayMiss }: 
     .map(({ arm }) => arm);
 }
 
-/** Why an arm does not do the work. */
 export type Unable = Failing | "reads truth";
 
 /**
- * Those that do not do the work, as far as the sums of all of their worlds tell, and why.
- * @param arms of the same circumstances
+ * Maps the arms that fail the target on their pooled results to the reason.
+ * @param arms with the same factors
  */
 export function failuresIn(arms: readonly Arm[], mayMiss: MayMiss): ReadonlyMap<Arm, Unable> {
   const services = arms.map((arm) => ({ arm, service: serviceIn(arm) }));

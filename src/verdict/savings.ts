@@ -1,6 +1,6 @@
 /**
- * What each difference between protocols saves, at equal missed events: silence, the form of the messages, the way they travel.
- * Each part compares two protocols that differ in it alone, as far as kinds and counts can tell, in the same worlds.
+ * Attributes savings to single design differences, such as suppression, payload format or transport. Each compares two protocols on the
+ * same seeds that, judging by kind and traffic, differ only in that respect.
  */
 import { meanOf } from "../experiment/statistics/averages.ts";
 import { isChoosing, partOfLast } from "../experiment/statistics/choosing.ts";
@@ -24,38 +24,37 @@ import {
 } from "./service.ts";
 import { ERROR_MAX } from "./verdict.ts";
 
-/** Message counts that differ by no more than this are the same silence. */
+/** Message counts within this fraction imply the same suppression. */
 const SAME_COUNT = 0.05;
-/** Messages whose bytes differ by more than this factor are written in another form. */
+/** Message sizes beyond this factor imply another format. */
 const OTHER_FORM = 1.2;
 
-/** What two protocols differ in. */
 export type Part = "silence" | "form" | "transport" | "vectors" | "route";
 
-/** One part, and what it saves or costs. */
+/** The effect of one design difference. */
 export interface Attributed {
   readonly part: Part;
-  /** Without it, and with it. */
+  /** The arms without and with it. */
   readonly from: Arm;
   readonly to: Arm;
-  /** Of ln(with / without). */
+  /** On ln(with / without). */
   readonly comparison: Comparison;
-  /** By how much more of the events `to` missed; 0 where both missed about as many, so that the comparison is fair. */
+  /** Extra miss rate of `to`; 0 if both miss about equally, so that the comparison is fair. */
   readonly missedMore: number;
 }
 
-/** An arm's setting for its protocol, with what tells two protocols apart. */
+/** Traffic figures of a protocol's chosen arm. */
 interface Member {
   readonly arm: Arm;
   readonly messages: number;
-  /** Application bytes of a message, each time that it is sent. */
+  /** Application bytes per transmission. */
   readonly bytes: number;
-  /** How often a message is passed on. */
+  /** Transmissions per message, including forwards. */
   readonly passes: number;
   readonly usesTcp: boolean;
 }
 
-/** The parts, silence first; none where several circumstances were swept, or language models write. */
+/** Returns the effects, suppression first; none with several factor combinations or language models. */
 export function attributionOf(study: Study): readonly Attributed[] {
   const honest = study.arms.filter(({ readsTruth }) => !readsTruth);
   if (groupsOf(honest).length !== 1 || honest.some(isWriter)) return [];
@@ -71,7 +70,7 @@ export function attributionOf(study: Study): readonly Attributed[] {
   const run = chosen.flatMap((choices) => choices.at(-1) ?? []);
   const services = new Map(run.map((arm) => [arm, serviceIn(arm, judging)]));
   const best = bestOf([...services.values()]);
-  // Who does not deliver saves by failing.
+  // Exclude arms that save by failing to deliver.
   const delivering = run.filter((arm) => deliveredShare(services.get(arm)!) >= DELIVERED_MIN * best.delivered);
   const members = delivering.flatMap((arm) => memberOf(arm, judging) ?? []);
   const partOf = ({ protocol }: Arm) =>
@@ -82,7 +81,7 @@ export function attributionOf(study: Study): readonly Attributed[] {
     const rule = { alpha: (ERROR_MAX / pairs.length) * share, margin: MARGIN };
     const ratios = ratiosOf(to.arm, from.arm, judging, kind);
     const comparison = compare(ratios, rule);
-    // Few worlds have both where one was dropped, since these were enough to tell who needs less.
+    // An eliminated arm has few seeds, but they were enough to show which is cheaper.
     const isDropped = !(isRunning(from.arm) && isRunning(to.arm));
     const isFarLess = isDropped && isFarMore(ratios.map((ratio) => -ratio));
     return {
@@ -93,13 +92,13 @@ export function attributionOf(study: Study): readonly Attributed[] {
       missedMore: missedMore(from.arm, to.arm, judging),
     };
   });
-  // What is open between two of which one gets no more worlds stays open.
+  // An open comparison with an eliminated arm can never be settled.
   const isTold = ({ from, to, comparison: { mean, outcome } }: Attributed) =>
     Number.isFinite(mean) && (outcome !== "open" || (isRunning(from) && isRunning(to)));
   return found.filter(isTold);
 }
 
-/** The best setting of a protocol after each world that chooses: what needs least of those that miss no more than the best of all. */
+/** A protocol's best setting after each tuning seed: the cheapest that meets the target. */
 function choicesOf(
   arms: readonly Arm[],
   all: readonly Arm[],
@@ -125,7 +124,7 @@ function choicesOf(
   });
 }
 
-/** `undefined` where it sent nothing, or results are too old to tell. */
+/** `undefined` if it sent nothing, or the results are too old. */
 function memberOf(arm: Arm, judging: readonly number[]): Member | undefined {
   const worlds = judging.flatMap((position) => arm.worlds[position] ?? []);
   const sum = (of: (world: Measures) => number | undefined) => worlds.reduce((all, one) => all + (of(one) ?? 0), 0);
@@ -137,7 +136,7 @@ function memberOf(arm: Arm, judging: readonly number[]): Member | undefined {
   return { arm, messages: messages / worlds.length, bytes: bytes / messages / passes, passes, usesTcp };
 }
 
-/** On LoRa, MQTT does without TCP. */
+/** MQTT over LoRa does not use TCP. */
 const isStream = ({ usesTcp }: Member): boolean => usesTcp;
 
 type Pair = readonly [part: Part, from: Member, to: Member];
@@ -186,14 +185,14 @@ function sameCount(some: readonly Member[], others: readonly Member[]): readonly
   return found !== undefined && hasSameCount(...found) ? found : undefined;
 }
 
-/** As many messages by the same protocol, the longest form and the shortest. */
+/** The longest and shortest payload format of a protocol, at equal message counts. */
 function shorter(same: readonly Member[]): readonly [Member, Member] | undefined {
   const [first, ...others] = same.toSorted((a, b) => b.bytes - a.bytes);
   const last = others.findLast((one) => hasSameCount(first!, one) && first!.bytes > OTHER_FORM * one.bytes);
   return last && [first!, last];
 }
 
-/** As many messages of the same protocol, passed on by all and by few. */
+/** The arms of a protocol with the most and fewest forwards, at equal message counts. */
 function otherRoute(same: readonly Member[]): readonly [Member, Member] | undefined {
   const [first, ...others] = same.toSorted((a, b) => b.passes - a.passes);
   const last = others.findLast((one) => hasSameCount(first!, one) && first!.passes > 2 * one.passes);
@@ -212,7 +211,7 @@ function ratio(x: number, y: number): number {
   return Math.max(x, y) / Math.min(x, y);
 }
 
-/** The rule by which protocols count for a verdict tells whether two missed about as many events. */
+/** Uses the reliability target's tolerance to decide what counts as equal. */
 function missedMore(from: Arm, to: Arm, judging: readonly number[]): number {
   const [before, after] = [from, to].map((arm) => serviceIn(arm, judging)) as [Service, Service];
   const isAlike = [before, after].every((one) => failingOf(one, bestOf([before, after]), undefined) !== "missed");

@@ -1,36 +1,33 @@
 /**
- * Whether a protocol does the work, over one or several worlds together: who saves by not delivering, or by not noticing, has not
- * answered the question. The rule is the same for all and is told with the verdict.
+ * The reliability target, which keeps a protocol from winning by not delivering or not detecting. It is the same for all protocols and is
+ * reported with the conclusion.
  */
 import type { Arm, Measures } from "../experiment/sweep/study.ts";
 import { isWriter } from "./contest.ts";
 import { missesOf } from "./misses.ts";
 
-/** At least this share of the best delivery ratio must be delivered: what an engineer would still call the same service. */
+/** Minimum PDR relative to the best: what an engineer would still call the same service. */
 export const DELIVERED_MIN = 0.95;
-/** No larger share of the events may be missed than the most attentive protocol misses plus this … */
+/** Allowed miss rate above that of the best protocol. */
 export const MISSED_MORE_MAX = 0.02;
-/**
- * … though this many events more are allowed where events are few, since so few are chance; but never half of all: who
- * misses that much has not been shown to notice anything.
- */
+/** This many extra misses are tolerated as noise, unless they are half of all events or more. */
 export const FEW_EVENTS = 2;
-/** Nor may more than one event in ten be missed, even if everybody misses as many: nobody would rely on that. Own choice. */
+/** Absolute limit, even if all protocols miss as much. Our choice. */
 export const MISSED_MAX = 0.1;
 
-/** Sums over worlds. */
+/** Sums over runs. */
 export interface Service {
-  /** Whether it did anything at all in any world. */
+  /** No activity in any run. */
   readonly isSilent: boolean;
   readonly deliveries: number;
   readonly expectedDeliveries: number;
   readonly missed: number;
   readonly events: number;
-  /** Of `events`, those that are not one and the same for several members. */
+  /** `events` without the duplicates for several subscribers. */
   readonly distinct: number;
 }
 
-/** Sums that grow world by world: a study has many worlds, and each is summed several times. */
+/** Accumulates totals incrementally, since a study sums its runs many times. */
 export class Tally implements Service {
   isSilent = true;
   deliveries = 0;
@@ -58,33 +55,32 @@ export class Tally implements Service {
   }
 }
 
-/** Whether an arm sent nothing in a world or, of a language model, wrote nothing. */
+/** Whether an arm sent nothing in a run or, for a language model, generated nothing. */
 export function isSilentIn(arm: Pick<Arm, "kind">, { transmissions, tokensPerS }: Measures): boolean {
   return isWriter(arm) ? !tokensPerS : transmissions === 0;
 }
 
-/** What an arm did in the worlds at these positions; in all of them where none are given. */
+/** Sums an arm's results over the given seeds, by default all. */
 export function serviceIn(arm: Arm, positions: Iterable<number> = arm.worlds.keys()): Service {
   const tally = new Tally(arm);
   for (const position of positions) if (arm.worlds[position] !== undefined) tally.add(arm.worlds[position]);
   return tally;
 }
 
-/** What the best of all arms reached. */
+/** The best PDR and miss rate over all arms. */
 export interface Best {
   readonly delivered: number;
-  /** Share of the events. */
   readonly missed: number;
 }
 
-/** Why an arm does not do the work. */
+/** Why an arm fails the target. */
 export type Failing = "silent" | "undelivered" | "missed";
 
 export function deliveredShare({ deliveries, expectedDeliveries }: Service): number {
   return expectedDeliveries === 0 ? 0 : deliveries / expectedDeliveries;
 }
 
-/** 0 where no event happened. */
+/** Returns 0 if there were no events. */
 export function missedShare({ missed, events }: Service): number {
   return events === 0 ? 0 : missed / events;
 }
@@ -97,13 +93,10 @@ export function bestOf(services: readonly Service[]): Best {
   };
 }
 
-/**
- * Share of the events that may be missed; `undefined`: little more than the best missed, and no more than {@link MISSED_MAX};
- * `as-the-best`: little more than the best missed, however much that is.
- */
+/** Allowed miss rate. `undefined`: slightly more than the best, up to {@link MAX_MISS_RATE}; `as-the-best`: the same without that limit. */
 export type MayMiss = number | "as-the-best" | undefined;
 
-/** What an arm fails at by its sums, chance not considered; `undefined` where it does the work. */
+/** Returns why pooled totals fail the target, without a significance test; `undefined` if they meet it. */
 export function failingOf(service: Service, best: Best, mayMiss: MayMiss): Failing | undefined {
   if (service.isSilent) return "silent";
   if (deliveredShare(service) < DELIVERED_MIN * best.delivered) return "undelivered";
@@ -113,8 +106,7 @@ export function failingOf(service: Service, best: Best, mayMiss: MayMiss): Faili
 }
 
 /**
- * The share that may be missed, whatever others miss: as the scenario says, or a tenth where all miss about as much;
- * `undefined` where others are the measure.
+ * Returns the absolute limit on the miss rate, if one applies: the scenario's, or {@link MAX_MISS_RATE} if the best misses about as much.
  */
 export function mostMissed(service: Service, best: Best, mayMiss: MayMiss): number | undefined {
   if (mayMiss === "as-the-best") return undefined;
@@ -130,7 +122,6 @@ function missesMore(service: Service, best: Best): boolean {
   return more > MISSED_MORE_MAX * events && !isFew;
 }
 
-/** As how many events one counts. */
 function copies({ events, distinct }: Service): number {
   return distinct === 0 ? 1 : events / distinct;
 }

@@ -1,42 +1,40 @@
-/** When silence pays: what reporting only changes does to battery life, over two swept settings. */
+/** Maps the effect of report-by-exception on network lifetime over two swept settings. */
 import type { Arm, Measures, SilencePair, Study, SweptAxis, Written } from "../experiment/sweep/study.ts";
 import { kindOf, lifeYears, MARGIN, needOf } from "./need.ts";
 import { bestOf, type Failing, failingOf, type MayMiss, serviceIn } from "./service.ts";
 import { spreadOf } from "./spread.ts";
 
-/** What silence does at one place: batteries last longer, as long (within the margin of every verdict), or less long. */
+/** Lifetime is longer, equal within the margin, or shorter. */
 export type Effect = "pays" | "same" | "costs";
 
-/** One combination of the two settings. */
 export interface SilenceCell {
-  /** Steps on both axes. */
+  /** Step indices on the two axes. */
   readonly across: number;
   readonly up: number;
-  /** Battery life with changes only ÷ with every reading, of the typical world; lives beyond those that verdicts tell are equal. */
+  /** Median lifetime ratio of on-change to periodic reporting. Lifetimes are capped at the planning horizon. */
   readonly factor: number;
   readonly effect: Effect;
-  /** Whether every world has this effect. */
+  /** Whether all seeds show this effect. */
   readonly isAgreed: boolean;
   readonly worlds: number;
-  /** Until the first battery is empty, years, in the typical world. */
+  /** Median time to first node death. */
   readonly yearsWithAll: number;
   readonly yearsWithChanges: number;
-  /** Why one of both does not do the work, so that batteries alone decide nothing; left out where both do. */
+  /** Set if either arm fails the reliability target, so that lifetime alone does not decide. */
   readonly failing?: { readonly isQuiet: boolean; readonly why: Failing };
 }
 
 export interface SilenceMap {
   readonly pair: SilencePair;
-  /** How often sensors are read, where that is varied; else the first. */
+  /** The sampling interval if it is swept, otherwise the first axis. */
   readonly across: SweptAxis;
   readonly up: SweptAxis;
   readonly cells: readonly SilenceCell[];
 }
 
-/** How often sensors are read, in a scenario. */
 const SAMPLING = "sensor.every";
 
-/** The map; `undefined` unless just two numeric settings are varied, of protocols that differ in silence alone. */
+/** Builds the map; `undefined` unless exactly two numeric settings are swept and two protocols differ only in suppression. */
 export function silenceMapOf(study: Study): SilenceMap | undefined {
   const [pair] = study.silencePairs ?? [];
   const swept = study.axes.filter(({ steps }) => steps.length > 1);
@@ -61,7 +59,7 @@ function valueIn({ choices, circumstances }: Arm, { paths }: SweptAxis): Written
   return choices[paths[0]!] ?? circumstances[paths[0]!];
 }
 
-/** One setting, whose values are numbers with or without a unit. */
+/** A single setting with numeric values, with or without a unit. */
 function isNumeric({ paths, steps }: SweptAxis): boolean {
   return paths.length === 1 && steps.every(([value]) => /^-?[\d.]+(e-?\d+)?( \S+)?$/.test(String(value)));
 }
@@ -72,7 +70,7 @@ interface Compared {
   readonly mayMiss: MayMiss;
 }
 
-/** None where no world has both. */
+/** Empty if no seed has both arms. */
 function cellOf(place: Pick<SilenceCell, "across" | "up">, compared: Compared): readonly SilenceCell[] {
   const { all, changes } = compared;
   const positions = all.worlds.flatMap((world, i) => (world && changes.worlds[i] ? [i] : []));
@@ -103,7 +101,7 @@ function effectOf(factor: number): Effect {
   return factor < 1 - MARGIN ? "costs" : "same";
 }
 
-/** By the rule of all verdicts. A protocol that sends all and does not deliver comes first: silence is then more than a saving. */
+/** A failure of the periodic arm takes precedence: suppression is then more than a saving. */
 function failingAmong({ all, changes, mayMiss }: Compared, positions: readonly number[]): SilenceCell["failing"] {
   const services = [all, changes].map((arm) => serviceIn(arm, positions));
   const best = bestOf(services);

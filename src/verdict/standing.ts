@@ -1,4 +1,4 @@
-/** Whether who was chosen does the work in the worlds that judge, and how sure that is. */
+/** Tests whether a chosen arm meets the reliability target on the evaluation seeds. */
 import { isExcessive } from "../experiment/statistics/excess.ts";
 import type { Arm, Measures } from "../experiment/sweep/study.ts";
 import { type Choice, type Judged, partOf } from "./choice.ts";
@@ -17,26 +17,26 @@ import {
   serviceIn,
 } from "./service.ts";
 
-/** Why an arm does not count, with the shares that say so. */
+/** Why an arm fails the target. */
 export interface Failure {
   readonly failing: Failing;
-  /** What it did: the share delivered, or missed. */
+  /** Its PDR or miss rate. */
   readonly share: number;
-  /** What the best did; of alarms missed `undefined` where a fixed share may be missed, which is `allowed`. */
+  /** The best arm's value; `undefined` if the fixed miss limit `allowed` applies. */
   readonly best: number | undefined;
   readonly allowed: number | undefined;
 }
 
-/** `counts` by its sums; else `out` where more than chance says so, or in `doubt`. */
+/** `counts`: meets the target on pooled totals; `out`: fails it significantly; `doubt`: fails it, but not significantly. */
 export interface Standing {
   readonly state: "counts" | "doubt" | "out";
   readonly missedShare: number;
-  /** `undefined` where it counts. */
+  /** `undefined` if it meets the target. */
   readonly failure: Failure | undefined;
 }
 
 export interface StandingRule {
-  /** The probability that the verdict ever wrongly excludes the protocol chosen for a contestant. */
+  /** Probability of ever wrongly excluding a contestant's chosen arm. */
   readonly alpha: number;
   readonly mayMiss: MayMiss;
 }
@@ -55,7 +55,7 @@ export function standingOf(arm: Arm, judged: Judged, { alpha, mayMiss }: Standin
     if (isAbsolute) return "";
     return (failing === "missed" ? choice.attentive : choice.reliable).id;
   };
-  // Others may have stood for the contestant before, and each was looked at.
+  // Earlier choices for this contestant were tested too, so share alpha among them.
   const contestant = judged.contest.of(arm);
   const partOfMeasure = isAbsolute ? 1 : 1 / Math.max(1, judged.contest.contestants.length - 1);
   const part = judged.hasSettings
@@ -74,7 +74,7 @@ export function standingOf(arm: Arm, judged: Judged, { alpha, mayMiss }: Standin
   };
 }
 
-/** By how much an arm fails in each world, as a share, and above which limit that is too much. */
+/** An arm's shortfall in each run, and the limit to test it against. */
 function excessOf(arm: Arm, { choices, judging }: Judged, failing: Failing, allowed: number | undefined) {
   const { attentive, reliable } = choices.at(-1)!;
   const each = (other: Arm, of: (own: Measures, best: Measures) => number | null) =>

@@ -1,6 +1,6 @@
 /**
- * The verdict of a study as data: for each set of circumstances, who needs less with each contestant at its best setting,
- * between which bounds, and how sure that is. It may be asked for after every world.
+ * The conclusion of a study: for each factor combination, the cheapest contestant at its best setting, with confidence bounds. It remains
+ * valid when evaluated after every seed.
  */
 import type { Arm, Study } from "../experiment/sweep/study.ts";
 import { comparable } from "./comparable.ts";
@@ -8,26 +8,26 @@ import { type Finding, findingOf } from "./finding.ts";
 import { groupsOf } from "./groups.ts";
 import { type Kind, kindOf } from "./need.ts";
 
-/** Probability that any answer to a question is wrong, over all circumstances and however often one looks. */
+/** Anytime-valid error probability per question, over all factor combinations. */
 export const ERROR_MAX = 0.05;
 
 export interface Verdict {
-  /** What is compared. */
+  /** The cost metric. */
   readonly kind: Kind;
-  /** One for each set of circumstances, in the order of the arms. */
+  /** One per factor combination, in the order of the arms. */
   readonly circumstances: readonly Finding[];
-  /** Whether all of them are settled: more worlds would not be asked for. */
+  /** Whether all findings are settled. */
   readonly isSettled: boolean;
-  /** What has not been simulated yet, in words: the answer may still change. */
+  /** Describes results that are still missing and may change the answer. */
   readonly missing?: string;
 }
 
 export interface VerdictOptions {
-  /** Whether no more worlds will come, so that what is open is undecided. Left out: once a result for the last seed is there. */
+  /** No more seeds will follow, so open findings become undecided. Default: once the last seed has a result. */
   readonly isSpent?: boolean;
 }
 
-/** The verdict of a study, at any time. */
+/** Computes the conclusion from the results so far. */
 export function verdictOfStudy(study: Study, { isSpent }: VerdictOptions = {}): Verdict {
   const { arms, seeds, missing, verdict } = comparable(study);
   const kind = kindOf(study);
@@ -44,7 +44,7 @@ export function verdictOfStudy(study: Study, { isSpent }: VerdictOptions = {}): 
   };
 }
 
-/** Whether more worlds would hardly change it. */
+/** Whether more seeds are unlikely to change a finding. */
 export function isSettled({ outcome }: Finding): boolean {
   return outcome !== "open" && outcome !== "undecided";
 }

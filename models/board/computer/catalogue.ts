@@ -1,4 +1,4 @@
-/** The computers that run language models, by name. */
+/** Computers that run language models, by name. */
 import type { KnownComputer } from "./computer.ts";
 import { macs } from "./mac.ts";
 import { pcs } from "./pc.ts";

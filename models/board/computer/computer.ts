@@ -1,61 +1,57 @@
 /**
- * A computer that language models run on, as a board: what it holds, how fast it reads it, and what it draws.
- *
- * Such computers are on the mains. Their power is that at the wall, as a current at {@link SUPPLY_V}; idle power flows all the time, and
- * network traffic adds nothing that anybody has published.
+ * Board model of a computer that runs language models: memory size, bandwidth and power.
+ * Computers are mains-powered. Wall power is expressed as a current at {@link SUPPLY_V}. Idle power is always drawn; network traffic adds
+ * none, for lack of published figures.
  */
 import type { Board } from "../board.ts";
 
-/** Any voltage would do: power alone counts. Own choice: what most such computers have inside. */
+/** Arbitrary, since only power matters. Our choice: the usual internal supply voltage. */
 const SUPPLY_V = 12;
 
-/** Figures of a computer. */
 export interface Computer {
   readonly name: string;
-  /** What it is, with a full stop. */
+  /** One-line description, with a full stop. */
   readonly summary: string;
-  /** Where each figure is from; which of them were fitted, and to which runs. */
+  /** Source of each figure, including which were fitted and to which benchmarks. */
   readonly source: string;
-  /** Memory that a model may take, bytes. */
+  /** Memory available to a model. */
   readonly memoryBytes: number;
-  /** At which weights are read while a token is computed, bytes/s: what runs of one machine reach, not what its data sheet says. */
+  /** Rate at which weights are read during decoding: measured on one machine, not the data-sheet value. */
   readonly bandwidthBytesPerS: number;
-  /** What a layer takes beside that, µs. */
+  /** Fixed overhead per layer. */
   readonly layerUs: number;
-  /** Arithmetic that reading a prompt reaches, operations/s (a multiply-accumulate is two). */
+  /** Throughput during prefill (a multiply-accumulate is two operations). */
   readonly operationsPerS: number;
   readonly idleW: number;
-  /** While it computes. */
   readonly busyW: number;
-  /** At which a model that does not fit its memory is read for each token, and any is loaded, bytes/s. */
+  /** Disk read rate: for loading any model, and per token for one that does not fit in memory. */
   readonly diskBytesPerS: number;
 }
 
 const GIB = 1_073_741_824;
 
-/** Who decides how much of its memory a model may take; a graphics card has one size alone. */
+/** Platform that determines the usable share of memory. A graphics card comes in one size only. */
 type MemoryOf = "macos" | "linux" | "graphics card";
 
 /**
- * Memory that a model may take of what is installed, bytes.
- *
- * macOS lets graphics take three quarters, unless its owner says otherwise (gpustack/gpustack, issue 1375), and of 128 GB on 84 %
- * (antirez/ds4, pull 893). Linux leaves all but 1 GiB (on a Raspberry Pi 500+ it took 785 MiB at rest: geerlingguy/sbc-reviews, issue
- * 81). Of a graphics card's memory a screen takes about as much: own choice.
+ * Returns how much of the installed memory a model can use, bytes.
+ * macOS gives the GPU three quarters by default (gpustack/gpustack, issue 1375), and 84 % from 128 GB up (antirez/ds4, pull 893). Linux
+ * leaves all but 1 GiB (785 MiB idle on a Raspberry Pi 500+: geerlingguy/sbc-reviews, issue 81). Our choice: a display takes about as much
+ * of a graphics card.
  */
 export function modelBytes(memoryOf: MemoryOf, installedGib: number): number {
   if (memoryOf === "macos") return (installedGib >= 128 ? 0.84 : 0.75) * installedGib * GIB;
   return Math.max(0, installedGib - 1) * GIB;
 }
 
-/** A computer that one can buy. */
+/** A commercially available computer. */
 export interface KnownComputer extends Board {
-  /** Installed, GiB. */
+  /** Installed memory. */
   readonly memoryGib: number;
   readonly memoryOf: MemoryOf;
 }
 
-/** The board of a computer with so much memory. */
+/** Creates the board of a catalogue computer from its installed memory. */
 export function knownComputer(
   computer: Omit<Computer, "memoryBytes"> & Pick<KnownComputer, "memoryGib" | "memoryOf">,
 ): KnownComputer {
@@ -63,7 +59,7 @@ export function knownComputer(
   return { ...defineComputer({ ...computer, memoryBytes: modelBytes(memoryOf, memoryGib) }), memoryGib, memoryOf };
 }
 
-/** The board of a computer. */
+/** Creates a board from a computer's figures. */
 export function defineComputer(computer: Computer): Board {
   const { name, summary, source, memoryBytes, bandwidthBytesPerS, layerUs, operationsPerS, idleW, busyW } = computer;
   const idleA = idleW / SUPPLY_V;

@@ -1,4 +1,4 @@
-/** Apple's computers: processor and graphics share one memory, which both read at its full rate. */
+/** Apple silicon computers: CPU and GPU share unified memory, both at full bandwidth. */
 import { type Computer, type KnownComputer, knownComputer } from "./computer.ts";
 
 const BAGDAER = "bagdaer1/mac-llm-calculator";
@@ -18,7 +18,7 @@ const mac = (figures: Mac): KnownComputer =>
     diskBytesPerS: 2.9e9,
   });
 
-/** Graphics cores of an M4, with which arithmetic grows. */
+/** GPU cores of an M4; throughput is scaled by core count. */
 const M4_CORES = 10;
 const m4 = { operationsPerS: 3.1e12, layerUs: 54 } as const;
 
@@ -31,7 +31,7 @@ const macMini = {
   busyW: 30,
 } as const;
 
-/** Where nobody published runs: 80 % of the data sheet's bandwidth, which such computers reach (73 to 94 %). */
+/** Without published benchmarks, 80 % of the data-sheet bandwidth is assumed (such computers achieve 73 to 94 %). */
 const NOMINAL = "bandwidth assumed: 80 % of the data sheet's";
 const SCALED = "prompt speed assumed: an M4's by graphics cores";
 

@@ -1,4 +1,4 @@
-/** Computers with processors or graphics of AMD, Intel and NVIDIA. */
+/** Computers with AMD, Intel or NVIDIA CPUs and GPUs. */
 import { type Computer, type KnownComputer, knownComputer } from "./computer.ts";
 
 const GEERLING = "geerlingguy/ai-benchmarks";
@@ -7,7 +7,7 @@ const DISK = "disk assumed: a usual SSD";
 
 interface Pc extends Omit<Computer, "summary" | "memoryBytes" | "diskBytesPerS"> {
   readonly memoryGib: number;
-  /** Left out: Linux. */
+  /** Default: Linux. */
   readonly memoryOf?: "graphics card";
 }
 

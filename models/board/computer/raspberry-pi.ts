@@ -1,4 +1,4 @@
-/** Raspberry Pi boards that run language models on their processor. */
+/** Raspberry Pi boards that run language models on the CPU. */
 import { type KnownComputer, knownComputer } from "./computer.ts";
 
 const GEERLING = "geerlingguy/ai-benchmarks, README";

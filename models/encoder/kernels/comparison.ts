@@ -2,7 +2,7 @@
 import type { Work } from "../../../sim/host.ts";
 import { type Memory, Tally } from "./tally.ts";
 
-/** The dot product of two vectors: one multiply-accumulate a component. */
+/** Computes a dot product: one multiply-accumulate per component. */
 export function dotProduct(a: Memory, b: Memory, tally: Tally): number {
   let sum = 0;
   for (let i = 0; i < a.length; i++) {
@@ -13,27 +13,26 @@ export function dotProduct(a: Memory, b: Memory, tally: Tally): number {
   return sum;
 }
 
-/** What comparing two vectors of one byte a component costs. */
+/** Returns the cost of comparing two vectors at one byte per component. */
 export function comparisonWork(dimensions: number): Work {
   const tally = new Tally();
   dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);
   return tally.work;
 }
 
-/** The scale of values, with everything precomputed: level = (value − low) × levels per unit. */
+/** Precomputed mapping: level = (value − low) × levels per unit. */
 export interface Scale {
   readonly low: number;
   readonly levelsAUnit: number;
-  /** How many components the next level flips. */
   readonly flipsALevel: number;
 }
 
 /**
- * Makes the vector of a value and compares it with the last one. Components are in the order in which rising levels flip them, so that
- * a level's vector is the base with a first part negated.
+ * Encodes a value and compares it with the previous vector. Components are stored in flip order, so a level's vector is the base with a
+ * prefix negated.
  * @param base the vector of level 0
- * @param made receives the value's vector
- * @returns the dot product of both vectors
+ * @param output receives the value's vector
+ * @returns the dot product of `output` and `last`
  */
 export function encodeAndCompare(
   value: number,
@@ -48,7 +47,7 @@ export function encodeAndCompare(
   const flipped = level * flipsALevel;
   let sum = 0;
   for (let i = 0; i < base.length; i++) {
-    // One conditional negation, also where the sign stays, and one multiply-accumulate.
+    // One conditional negation (counted even if the sign stays) and one multiply-accumulate.
     const component = i < flipped ? -base[i] : +base[i];
     made[i] = component;
     sum += component * last[i];

@@ -1,8 +1,6 @@
 /**
- * What a kernel does, counted beside each operation as it runs.
- *
- * Kernels are the loops that an encoder runs on a node. They take a tally, so that the work an encoder states is what its
- * kernel did, not an estimate. Loop counters and addresses are not counted: processors handle them beside the arithmetic.
+ * Counts the operations and memory traffic of a kernel (an encoder's inner loop on a node), so that an encoder's work is measured and not
+ * estimated. Loop counters and address arithmetic are excluded: processors handle them in parallel.
  */
 import type { Work } from "../../../sim/host.ts";
 
@@ -12,13 +10,12 @@ export class Tally {
   /** Bytes loaded from and stored to memory. */
   bytes = 0;
 
-  /** The count so far, as an encoder's work. */
   get work(): Work {
     return { operations: this.operations, bytes: this.bytes, forAccelerator: true };
   }
 }
 
-/** Numbers in memory: a typed array, or something that behaves like one. */
+/** A typed array or an equivalent. */
 export interface Memory {
   readonly length: number;
   readonly BYTES_PER_ELEMENT: number;

@@ -1,10 +1,8 @@
 /**
- * A matrix of ternary weights, and a kernel that multiplies it with a vector by additions only.
- *
- * Weights are packed into two bits each: one plane marks those that are +1, another those that are −1. The kernel visits the marked
- * ones and adds or subtracts their inputs, so that zeros cost nothing but their bits. Sums are exact for whole inputs, hence equal on
- * every machine.
- * Source: S. Ma et al., "The Era of 1-bit LLMs", arXiv 2402.17764, 2024 (weights of −1, 0 and 1 need no multiplication).
+ * Ternary weight matrix with an addition-only matrix-vector product.
+ * Weights are packed into two bit planes, for +1 and −1. The kernel visits only the set bits, so zeros cost no arithmetic. Sums of integer
+ * inputs are exact and therefore identical on every machine.
+ * Source: S. Ma et al., "The Era of 1-bit LLMs", arXiv 2402.17764, 2024.
  */
 import type { Memory, Tally } from "./tally.ts";
 
@@ -14,15 +12,15 @@ const HIGHEST_BIT = 31;
 
 export class TernaryMatrix {
   readonly rows: number;
-  /** Words of 32 weights, row by row: those of +1, then those of −1. */
+  /** Row-major pairs of 32-weight words: the +1 mask, then the −1 mask. */
   readonly planes: Memory;
   readonly wordsARow: number;
-  /** Weights that are not zero: the additions of one multiplication. */
+  /** Number of non-zero weights, i.e. additions per product. */
   readonly additions: number;
 
   /**
-   * @param weights −1, 0 or 1, row by row
-   * @throws RangeError where there are not rows × columns of them, or where one is another number
+   * @param weights −1, 0 or 1, row-major
+   * @throws RangeError if the length is not rows × columns or a weight is not ternary
    */
   constructor(weights: ArrayLike<number>, rows: number, columns: number) {
     if (weights.length !== rows * columns)
@@ -45,17 +43,16 @@ export class TernaryMatrix {
     this.additions = additions;
   }
 
-  /** Memory that the weights take. */
+  /** Size of the packed weights. */
   get bytes(): number {
     return this.planes.length * WORD_BYTES;
   }
 }
 
 /**
- * output = matrix × input.
- *
- * Each weight that is not zero takes three operations: to find its bit, to clear it, and to add or subtract its input. Circuits for
- * ternary weights need the last one only: {@link TernaryMatrix.additions}.
+ * Computes output = matrix × input.
+ * Each non-zero weight costs three operations: find its bit, clear it, and add or subtract the input. Ternary hardware needs only the last
+ * ({@link TernaryMatrix.additions}).
  */
 export function multiply(matrix: Omit<TernaryMatrix, "bytes">, input: Memory, output: Memory, tally: Tally): void {
   const { planes, wordsARow, rows } = matrix;

@@ -1,4 +1,4 @@
-/** The TensorFlow.js back ends that can run a neural encoder. Only `wasm` gives the same bits on every machine. */
+/** TensorFlow.js back ends for neural encoders. Only `wasm` is bit-identical on every machine. */
 export const BACKENDS = ["wasm", "native"] as const;
 
 export type Backend = (typeof BACKENDS)[number];

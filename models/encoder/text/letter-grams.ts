@@ -1,10 +1,8 @@
 /**
- * Texts as sums of random vectors, one for each three letters in a row: no network, and a few operations a letter.
- *
- * Each group of three letters owns {@link ENTRIES} components drawn by its hash, each with a sign of its own; the rest of its
- * vector is zero. Texts that share letters share components, so their vectors point the same way, whatever the words mean.
- * Source: P. Kanerva, J. Kristoferson, A. Holst, "Random indexing of text samples for latent semantic analysis", CogSci 2000
- * (sparse random vectors); A. Joshi, J. Halseth, P. Kanerva, "Language geometry using random indexing", QI 2016 (of letters).
+ * Letter-trigram encoder (random indexing): a text is the sum of one sparse random vector per trigram, at a few operations per letter.
+ * A trigram's hash selects {@link ENTRIES} signed components. Texts with common trigrams get similar vectors, regardless of meaning.
+ * Sources: P. Kanerva, J. Kristoferson, A. Holst, "Random indexing of text samples for latent semantic analysis", CogSci 2000; A. Joshi, J.
+ * Halseth, P. Kanerva, "Language geometry using random indexing", QI 2016.
  */
 import type { Work } from "../../../sim/host.ts";
 import { Tally } from "../kernels/tally.ts";
@@ -13,7 +11,7 @@ import type { MeaningEncoder } from "./text-encoder.ts";
 const LETTERS = 3;
 const ENTRIES = 2;
 
-/** A hash has 16 bits for each entry: 15 choose the component, one its sign. */
+/** Hash bits per entry: 15 select the component, one the sign. */
 const BITS_AN_ENTRY = 16;
 const DIMENSIONS_MAX = 1 << (BITS_AN_ENTRY - 1);
 
@@ -35,12 +33,12 @@ export class LetterGrams implements MeaningEncoder {
     return texts.map((text) => this.vectorOf(text));
   }
 
-  /** The vector of one text; all zeros where it has no letters. */
+  /** Encodes one text; all zeros if it has no letters. */
   vectorOf(text: string, tally = new Tally()): Float32Array {
     const vector = new Float32Array(this.dimensions);
     const letters = lettersOf(text);
     for (let first = 0; first + LETTERS <= letters.length; first++) {
-      tally.bytes++; // the letter that is new in this group; the others are there from the last one
+      tally.bytes++; // only the trigram's newest letter is loaded
       this.#add(hashOf(letters, first, tally), vector, tally);
     }
     return vector;
@@ -57,14 +55,14 @@ export class LetterGrams implements MeaningEncoder {
       const bits = (hash >>> (entry * BITS_AN_ENTRY)) & 0xffff;
       const sign = (bits & 1) === 0 ? 1 : -1;
       vector[((bits >>> 1) * this.dimensions) >>> (BITS_AN_ENTRY - 1)] += sign;
-      // Two to part the entry from the hash, two for its sign, three for its component, and the addition.
+      // Two to extract the entry, two for the sign, three for the index, one to add.
       tally.operations += 8;
       tally.bytes += 2 * COMPONENT_BYTES;
     }
   }
 }
 
-/** Code points of a text in small letters, é as one wherever it was typed, with one space for each gap between words and one at either end. */
+/** Code points in lower case and NFC, with a single space between words and at both ends. */
 function lettersOf(text: string): readonly number[] {
   const words = text
     .normalize("NFC")
@@ -74,14 +72,14 @@ function lettersOf(text: string): readonly number[] {
   return words.length === 0 ? [] : Array.from(` ${words.join(" ")} `, (letter) => letter.codePointAt(0)!);
 }
 
-/** FNV-1a of three letters (http://www.isthe.com/chongo/tech/comp/fnv/), mixed as MurmurHash3 ends, since FNV's high bits are poor. */
+/** FNV-1a (http://www.isthe.com/chongo/tech/comp/fnv/) followed by MurmurHash3's finaliser, since FNV's high bits mix poorly. */
 function hashOf(letters: readonly number[], first: number, tally: Tally): number {
   let hash = 0x811c9dc5;
   for (let i = first; i < first + LETTERS; i++) {
     hash = Math.imul(hash ^ letters[i], 0x01000193);
     tally.operations += 2;
   }
-  tally.operations += 8; // as the next three lines have them
+  tally.operations += 8; // for the next three lines
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
   hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
   return hash ^ (hash >>> 16);

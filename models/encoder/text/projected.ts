@@ -1,7 +1,6 @@
 /**
- * Vectors of an encoder in more, or fewer, dimensions: each new component is a sum of old ones with random signs, and two of three are
- * left out. Angles stay as they are but for chance, which more dimensions make smaller; nothing is learnt by it.
- *
+ * Sparse random projection of an encoder's vectors to another dimension. Each output component is a signed sum of a random third of the
+ * inputs. Angles are preserved up to noise, which falls as the dimension grows; no information is added.
  * Source: D. Achlioptas, "Database-friendly random projections", Journal of Computer and System Sciences 66(4), 2003.
  */
 import { bits32, type Key, keyOf } from "../../../sim/base/chance.ts";
@@ -49,7 +48,7 @@ export class Projected implements MeaningEncoder {
     };
   }
 
-  /** Of whole numbers, whose sums are exact in any order. */
+  /** Quantises first, because integer sums are exact in any order. */
   #project(vector: Float32Array, tally: Tally): Float32Array {
     const output = new Int32Array(this.dimensions);
     multiply(this.#matrix, quantise(vector, { kind: "steps" }), output, tally);
@@ -57,7 +56,7 @@ export class Projected implements MeaningEncoder {
   }
 }
 
-/** −1 and 1 for one in six each, else 0. */
+/** −1 and 1 with probability 1/6 each, otherwise 0. */
 function randomTrits(key: Key, count: number): Int8Array {
   return Int8Array.from({ length: count }, (_, i) => {
     const draw = bits32(key, i) % 6;

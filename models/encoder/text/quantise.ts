@@ -1,20 +1,20 @@
-/** From an encoder's real components to the small integers that a run carries. */
+/** Quantises an encoder's real-valued vectors to the small integers used in a run. */
 import { quantiseByDeviation, quantiseByQuantile } from "../../../sim/base/ternary-quantise.ts";
 
-/** How real components become integers, and which packings carry those without loss. */
+/** Quantisation schemes, each with the packings that carry it losslessly. */
 export type Quantisation =
-  /** The nearest of 255 equal steps, the largest magnitude being 127: for the packings `i8`, `f16` and `float32`. */
+  /** 255 uniform steps, with the largest magnitude scaled to 127. For `i8`, `f16` and `float32`. */
   | { readonly kind: "steps" }
-  /** Trits by the specification's rule, 0 within k standard deviations: for `trit5`, `ternary2` and `sparse`. */
+  /** Ternary as in the specification: 0 within k standard deviations. For `trit5`, `ternary2` and `sparse`. */
   | { readonly kind: "ternary-deviation"; readonly k: number }
-  /** Trits by the reference encoder's rule, 0 for the `sparsity` part with the smallest magnitudes: for the same. */
+  /** Ternary as in the reference encoder: 0 for the `sparsity` fraction of smallest magnitude. Same packings. */
   | { readonly kind: "ternary-quantile"; readonly sparsity: number }
-  /** 1 for a positive component, −1 for any other: for `binary`. */
+  /** 1 if positive, otherwise −1. For `binary`. */
   | { readonly kind: "binary" };
 
 const LARGEST = 127;
 
-/** The components that a codeword holds for this vector. */
+/** Quantises a vector to codeword components. */
 export function quantise(vector: ArrayLike<number>, quantisation: Quantisation): Int8Array {
   switch (quantisation.kind) {
     case "steps":

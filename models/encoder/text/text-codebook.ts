@@ -1,4 +1,4 @@
-/** The vectors of a scenario's texts, as protocols take them: a codeword for each text, by its number. */
+/** Codebook of a scenario's texts: one precomputed codeword per text index. */
 
 import { cosineDistance } from "../../../sim/base/cosine.ts";
 import type { Codeword, Encoder } from "../../../sim/base/encoder.ts";
@@ -6,7 +6,7 @@ import type { Work } from "../../../sim/host.ts";
 import { comparisonWork } from "../kernels/comparison.ts";
 import type { Backend } from "./backend.ts";
 
-/** Nothing is nearer than this to a vector that is not of this codebook. */
+/** A vector at least this far from every codeword matches no text. */
 const UNRELATED = 1;
 
 export class TextCodebook implements Encoder {
@@ -15,14 +15,14 @@ export class TextCodebook implements Encoder {
   readonly language: string | undefined;
   readonly backend: Backend | undefined;
   readonly #codewords: readonly Codeword[];
-  /** The first text with these components: received vectors mostly are one of ours. */
+  /** Fast path for exact matches, the usual case; holds the first text with these components. */
   readonly #numbers = new Map<string, number>();
 
   /**
-   * @param components of each text's codeword, by its number
-   * @param language the only one that the encoder knows; left out: it knows none, or nobody says which
-   * @param works what encoding each text costs. A run books the mean for every sample, since a node's samples cost alike in it.
-   * @param backend that computed the vectors, if the encoder is neural
+   * @param components each text's codeword, by text index
+   * @param works cost of encoding each text; a run charges the mean, since all of a node's samples have the same cost
+   * @param language the only language that the encoder supports, if specified
+   * @param backend the back end that computed the vectors, for neural encoders
    */
   constructor(components: readonly Int8Array[], works: readonly Work[], language?: string, backend?: Backend) {
     this.backend = backend;
@@ -44,7 +44,7 @@ export class TextCodebook implements Encoder {
     return a === b ? 0 : cosineDistance(a.components, b.components);
   }
 
-  /** The number of the nearest text; of several alike, the first. */
+  /** Returns the index of the nearest text (the first on ties). */
   decode(components: Int8Array): number {
     if (components.length !== this.dimensions) return Number.NaN;
     return this.#numbers.get(keyOf(components)) ?? this.#nearest(components);
@@ -54,7 +54,7 @@ export class TextCodebook implements Encoder {
     return this.#codewords[this.decode(components)] ?? { components };
   }
 
-  /** Always NaN: a difference in meaning has no unit. */
+  /** Always NaN: semantic distance has no unit. */
   distanceInSensorUnits(): number {
     return Number.NaN;
   }
@@ -72,7 +72,7 @@ export class TextCodebook implements Encoder {
   }
 }
 
-/** Each component as a character. */
+/** Map key with one character per component. */
 function keyOf(components: Int8Array): string {
   let key = "";
   for (const component of components) key += String.fromCharCode(component + 128);

@@ -1,24 +1,22 @@
 /**
- * The encoder of texts: vectors whose cosine distance stands for a difference in meaning.
- *
- * All of a scenario's texts are encoded before its runs begin, so that an encoder may take its time and wait for files. What
- * enters a run is the vector's quantised form (see `quantise.ts`): small integers, the same on every machine.
+ * Interface of text encoders, whose cosine distances represent differences in meaning.
+ * All of a scenario's texts are encoded before its runs start, so encoders may be asynchronous. A run uses only the quantised vectors (see
+ * `quantise.ts`), which are identical on every machine.
  */
 import type { Work } from "../../../sim/host.ts";
 import type { Backend } from "./backend.ts";
 
-/** An encoder of texts. The same text has the same vector, to the last bit, on every machine, unless the back end is native. */
+/** A text encoder. Its output is bit-identical on every machine, except with the native back end. */
 export interface MeaningEncoder {
   readonly name: string;
-  /** Of neural encoders only. */
+  /** Neural encoders only. */
   readonly backend?: Backend | undefined;
-  /** Components of each vector. */
   readonly dimensions: number;
-  /** A vector for each text, in their order. Its length has no meaning: compare directions. */
+  /** Returns one vector per text. Only the direction is meaningful, not the norm. */
   vectorsOf(texts: readonly string[]): Promise<readonly Float32Array[]>;
   /**
-   * What encoding this text costs a node, once its vector has been asked for. Comparing it with another comes on top, and depends on
-   * the vector's form.
+   * Returns a node's cost of encoding a text, which must have been encoded already. Excludes the comparison, whose cost depends on the
+   * quantisation.
    */
   workOf(text: string): Work;
 }

@@ -1,4 +1,4 @@
-/** Encoders of texts as scenarios name them. */
+/** Catalogue entries of the text encoders: `letter-grams`, `use-lite` and `network`. */
 import { defineModel, setting } from "../../../sim/base/parameters.ts";
 import { type EncoderContext, EncoderError, requireTexts } from "../encoder-model.ts";
 import { BACKENDS, type Backend } from "./backend.ts";
@@ -6,7 +6,7 @@ import { LetterGrams } from "./letter-grams.ts";
 import { type Quantisation, quantise } from "./quantise.ts";
 import { TextCodebook } from "./text-codebook.ts";
 
-/** How components may travel, each with packings that carry it. */
+/** Quantisation for each value of the `form` setting. */
 const FORMS = {
   ternary: { kind: "ternary-deviation", k: 0.3 },
   sparse: { kind: "ternary-quantile", sparsity: 0.7 },
@@ -44,12 +44,11 @@ const backend = setting({
   source: "own choice: reproducible results",
 });
 
-/** Texts as they are encoded. */
 function meant(texts: readonly string[], hasNumbers: boolean | undefined): readonly string[] {
   return hasNumbers === false ? texts.map(withoutNumbers) : texts;
 }
 
-/** Components of all texts together at most: half a gigabyte. Own choice. */
+/** Limit on the components of all texts together. Our choice: half a gigabyte. */
 const MOST_COMPONENTS = 500_000_000;
 
 export const letterGrams = defineModel({
@@ -108,7 +107,7 @@ export const network = defineModel({
     byNetwork(projected(model, projection), { form, numbers, backend }, context),
 });
 
-/** An encoder's name with the projection of its vectors, as the library takes it. */
+/** Appends the projection's dimension to an encoder name, in the library's syntax. */
 function projected(encoder: string, dimensions: number | undefined): string {
   return dimensions === undefined ? encoder : `${encoder}:${dimensions}`;
 }
@@ -117,7 +116,7 @@ interface NetworkSettings {
   readonly form: keyof typeof FORMS;
   readonly numbers: boolean | undefined;
   readonly backend: Backend;
-  /** The only one that it knows. */
+  /** The only language that the encoder supports. */
   readonly language?: string;
 }
 
@@ -137,10 +136,10 @@ function byNetwork(
   );
 }
 
-/** Numbers with their signs, decimals and groups, and times of day: "-4.5", "1,204", "12:30". Digits of a code such as E218 are none. */
+/** Matches numbers with sign, decimals or grouping, and times of day: "-4.5", "1,204", "12:30". Skips digits in codes such as E218. */
 const NUMBER = /(?<![\p{L}\p{N}_-])[+\u2212-]?\p{N}+(?:[.,:/]\p{N}+)*(?![\p{L}\p{N}_])/gu;
 
-/** The same text with one sign for each of its numbers. */
+/** Replaces each number in a text with `#`. */
 export function withoutNumbers(text: string): string {
   return text.replace(NUMBER, "#");
 }

@@ -1,27 +1,25 @@
 /**
- * What a transformer encoder asks of a processor: sentence encoders such as MiniLM and the Universal Sentence Encoder are built so.
- *
- * Each layer multiplies every token with the matrices for queries, keys, values and output (width × width each) and with two of the
- * feed-forward part (width × inner), and compares every token with every other. Sums, normalisation and softmax add a few percent and
- * are left out. Source: A. Vaswani et al., "Attention is all you need", NeurIPS 2017, 3.
+ * Computational cost of a transformer encoder, such as MiniLM or the Universal Sentence Encoder.
+ * Each layer multiplies every token by the query, key, value and output matrices (width × width) and two feed-forward matrices (width ×
+ * inner), and computes attention between all tokens. Sums, normalisation and softmax add a few percent and are ignored.
+ * Source: A. Vaswani et al., "Attention is all you need", NeurIPS 2017, 3.
  */
 import { BITS_PER_BYTE } from "../../../sim/base/units.ts";
 import type { Work } from "../../../sim/host.ts";
 
-/** The shape of a transformer encoder. */
 export interface TransformerShape {
   readonly layers: number;
-  /** Components of a token's vector. */
+  /** Hidden size. */
   readonly width: number;
-  /** Components in the feed-forward part. */
+  /** Feed-forward size. */
   readonly inner: number;
   readonly bitsAWeight: number;
 }
 
-/** sentence-transformers/all-MiniLM-L6-v2, config.json; weights of 8 bits, as microcontrollers take them. */
+/** From sentence-transformers/all-MiniLM-L6-v2, config.json, with 8-bit weights as on microcontrollers. */
 export const MINI_LM: TransformerShape = { layers: 6, width: 384, inner: 1536, bitsAWeight: 8 };
 
-/** The work for a text of so many tokens, activations having one byte each. Weights are read once for all tokens. */
+/** Returns the cost of encoding `tokens` tokens with one-byte activations. Weights are read once for all tokens. */
 export function transformerWork({ layers, width, inner, bitsAWeight }: TransformerShape, tokens: number): Work {
   const weights = layers * (4 * width * width + 2 * width * inner);
   const comparisons = layers * 2 * tokens * tokens * width;

@@ -1,22 +1,22 @@
 /**
- * Cuts texts into the pieces of a vocabulary, of which each has a number: what networks for texts read.
- *
- * Two kinds of vocabulary are known: pieces of words with their log probabilities, of which the likeliest sequence is taken
- * (T. Kudo, "Subword regularization", ACL 2018: the unigram model of SentencePiece), and whole words (as Keras' TextVectorization
- * cuts them: small letters, without punctuation).
+ * Tokenisers for neural text encoders: subword pieces by SentencePiece's unigram model (T. Kudo, "Subword regularization", ACL 2018), and
+ * whole words as in Keras' TextVectorization (lower case, no punctuation).
  */
 
-/** Numbers of the pieces of a text, in order. */
+/** Maps a text to its token IDs. */
 export type Cut = (text: string) => readonly number[];
 
-/** Stands for a blank in pieces of words. */
+/** SentencePiece's marker for a space. */
 const BLANK = "\u2581";
-/** The first pieces are marks such as the end of a sentence, which no text holds. */
+/** The first pieces are control tokens, such as end of sentence, and never match text. */
 const MARKS = 6;
 const UNKNOWN_PIECE = 0;
 const UNKNOWN_WORD = 1;
 
-/** @param pieces each with its log probability; the first one stands for what is unknown */
+/**
+ * Creates a unigram tokeniser.
+ * @param pieces each with its log probability; the first is the unknown token
+ */
 export function cutIntoPieces(pieces: readonly (readonly [piece: string, score: number])[]): Cut {
   const known = new Map(pieces.slice(MARKS).map(([piece, score], at) => [piece, { number: at + MARKS, score }]));
   const longest = pieces.reduce((most, [piece]) => Math.max(most, piece.length), 0);
@@ -31,13 +31,13 @@ interface Piece {
   readonly score: number;
 }
 
-/** The best way to a place in the text. */
+/** The best path to a position in the text. */
 interface Way extends Piece {
-  /** Where its last piece begins. */
+  /** Start of its last piece. */
   readonly from: number;
 }
 
-/** The sequence of pieces with the greatest sum of scores (Viterbi); a character that begins none is unknown. */
+/** Finds the piece sequence with the highest total score. A character that starts no piece becomes the unknown token. */
 function likeliest(text: string, known: ReadonlyMap<string, Piece>, longest: number): readonly number[] {
   const ways: (Way | undefined)[] = new Array(text.length + 1);
   for (let from = 0; from < text.length; from++) {
@@ -56,13 +56,13 @@ function likeliest(text: string, known: ReadonlyMap<string, Piece>, longest: num
   return numbersOf(ways);
 }
 
-/** Of two equally good ways the one whose last piece is shorter, as the reference does. */
+/** On ties, the shorter last piece wins, as in the reference implementation. */
 function reach(ways: (Way | undefined)[], to: number, way: Way): void {
   const best = ways[to];
   if (best === undefined || way.score >= best.score) ways[to] = way;
 }
 
-/** Several unknown characters in a row count as one. */
+/** Consecutive unknown characters collapse into one token. */
 function numbersOf(ways: readonly (Way | undefined)[]): readonly number[] {
   const numbers: number[] = [];
   for (let at = ways.length - 1; at > 0; at = ways[at]!.from) {
@@ -72,7 +72,10 @@ function numbersOf(ways: readonly (Way | undefined)[]): readonly number[] {
   return numbers.reverse();
 }
 
-/** @param words the first stands for none, the second for any that is unknown */
+/**
+ * Creates a whole-word tokeniser.
+ * @param words the first is padding, the second the unknown token
+ */
 export function cutIntoWords(words: readonly string[]): Cut {
   const numbers = new Map(words.map((word, number) => [word, number]));
   return (text) =>

@@ -1,4 +1,4 @@
-/** What a reader of the results must know about a file that was taken as it is. */
+/** Warnings about irregularities in a replayed log file. */
 
 import type { Recordings } from "../../../src/files/recording/recording.ts";
 import type { Rows } from "../../../src/files/recording/rows.ts";
@@ -8,14 +8,14 @@ import { timestampText } from "../../../src/files/table/timestamp.ts";
 import type { Window } from "../windows.ts";
 import { firstNotBefore, type Trace } from "./trace.ts";
 
-/** Times in which a sensor was absent. */
+/** Gaps in a recording. */
 export interface Gaps {
-  /** The lines on which the sensor is back. */
+  /** The first line after each gap. */
   readonly lines: LineTally;
   readonly longestUs: number;
 }
 
-/** The steps between samples of a node that are longer than this, in the file's own time. */
+/** Finds intervals between a node's samples that exceed `absentAfterUs`, in log time. */
 export function gapsOf({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: number): Gaps {
   const tally = new LineTally();
   let longestUs = 0;
@@ -30,28 +30,27 @@ export function gapsOf({ nodes }: Pick<Recordings, "nodes">, absentAfterUs: numb
   return { lines: tally, longestUs };
 }
 
-/** Windows as their file lists them. */
+/** Ground-truth windows read from a file. */
 export interface ListedWindows {
   readonly fileName: string;
   /** In the recordings' time, [startUs, endUs), sorted and disjoint. */
   readonly windows: readonly Window[];
 }
 
-/** What {@link traceWarnings} looks at. */
 export interface TraceFacts {
   readonly fileName: string;
   readonly rows: Rows;
   readonly recordings: Recordings;
   readonly gaps: Gaps;
-  /** Windows read from a file; none where the truth is otherwise known. */
+  /** Set if the ground truth comes from a windows file. */
   readonly listed: ListedWindows | undefined;
-  /** What each node plays of the log; empty where nothing is played. */
+  /** Each node's replayed trace; empty if nothing is replayed. */
   readonly traces: readonly Trace[];
-  /** What a row holds. */
+  /** The word for a row in messages. */
   readonly noun: "reading" | "message";
 }
 
-/** One sentence for each peculiarity, with its count and its first lines. */
+/** Returns one warning per kind of irregularity, with its count and first line numbers. */
 export function traceWarnings(facts: TraceFacts): string[] {
   return [...rowWarnings(facts), ...(facts.noun === "reading" ? readingWarnings(facts) : [])];
 }

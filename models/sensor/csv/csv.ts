@@ -1,4 +1,4 @@
-/** Readings of one's own: a CSV file as a sensor, with labelled windows or a rule for what counts as news. */
+/** Sensor that replays a CSV file. Ground truth comes from labelled windows or a state-change rule. */
 import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { type Recording, type Recordings, straighten } from "../../../src/files/recording/recording.ts";
@@ -78,7 +78,7 @@ export const csvParameters = describe({
 
 type CsvSettings = Values<typeof csvParameters>;
 
-/** A sensor that plays a file of readings. See {@link logSensor}. */
+/** The catalogue entry `csv`. See {@link logSensor}. */
 export const csv = defineModel({
   summary: "A CSV file of one's own readings",
   source: "own definition; time order, gaps and truth as documented with its settings",
@@ -100,7 +100,7 @@ export const csv = defineModel({
   },
 });
 
-/** Gives node n's windows in the recordings' time, [start, end), or `undefined` where nothing says what is true. */
+/** Returns a function from node index to its windows [start, end) in log time, or to `undefined` without ground truth. */
 function truthOf(
   { truth }: CsvSettings,
   listed: ListedWindows | undefined,
@@ -121,7 +121,7 @@ function truthOf(
   return () => listed?.windows;
 }
 
-/** The windows that a file lists, in the recordings' time, or `undefined` where no file does. */
+/** Reads the windows file, if any, and converts it to log time. */
 function listedWindows(
   { file, windows, format }: CsvSettings,
   context: SensorContext,

@@ -1,4 +1,4 @@
-/** A log as a sensor: which node has which part of it, and from where on. */
+/** Sensor that replays a log: assigns each node its trace and start offset. */
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
@@ -9,23 +9,23 @@ import { gapsOf, type TraceFacts, traceWarnings } from "./csv-warnings.ts";
 import { checkParts, lengthOf, type Parts, recordingIn, rowFinder, toldIn } from "./parts.ts";
 import { evenShare, type Told, type Trace, traceOf, traceSeries } from "./trace.ts";
 
-/** More than this many periods without a sample: the sensor was absent. Own definition. */
+/** A gap of more than this many periods counts as sensor absence. Our choice. */
 export const ABSENT_PERIODS = 3;
 
-/** A log that was read, and how it is played. */
+/** A parsed log with its replay settings. */
 export interface Log extends Pick<TraceFacts, "fileName" | "rows" | "recordings" | "listed" | "noun"> {
-  /** What is known of each recording. */
+  /** Returns a recording's ground truth. */
   readonly toldOf: (recording: Recording, node: number) => Told;
   readonly speedup: number;
-  /** Left out: the whole is played. */
+  /** `undefined` replays the whole log. */
   readonly parts: Parts | undefined;
 }
 
 /**
- * A sensor that plays a log. The earliest row is at time 0 and every node's samples are later by its sampling phase; the
- * length is the file's plus one period, or that of all parts. Nodes without rows of their own share the file, node n turned cyclically by
- * {@link evenShare}(n) of its length, truth included: samples past the end come at the beginning.
- * @throws SettingError where the speedup or the parts do not suit the log
+ * Creates a sensor that replays a log. The earliest row is at time 0, and each node's samples are delayed by its sampling phase. The
+ * duration is the file's plus one period, or the sum of the parts. Nodes without their own rows share the file: for node n, samples and
+ * ground truth are rotated by {@link evenShare}(n) of its length.
+ * @throws SettingError if the speedup or the parts do not fit the log
  */
 export function logSensor(log: Log): Sensor {
   const { fileName, rows, recordings, toldOf, speedup, parts, listed, noun } = log;
@@ -62,10 +62,9 @@ export function logSensor(log: Log): Sensor {
   }
 }
 
-/** Where a node's samples come from. */
 function placeIn({ rows, recordings, speedup, parts }: Log, recording: Recording, told: Told, node: number): LogPlace {
   const { originUs, periodUs } = recordings;
-  // The numbers of lines are kept by nobody.
+  // Destructured so that the closure does not retain the line numbers.
   const { timesUs, values } = recording;
   return {
     source: rows.nodeNames?.[node] ?? "",
@@ -81,7 +80,7 @@ function placeIn({ rows, recordings, speedup, parts }: Log, recording: Recording
   };
 }
 
-/** The period in the run's time, if whole microseconds can tell both samples and the whole file apart. */
+/** The period in simulation time. Throws unless integer microseconds can represent both the period and the file's length. */
 function scaledPeriod({ nodes, periodUs }: Recordings, speedup: number): number {
   const longestUs = nodes.reduce((longest, { timesUs }) => Math.max(longest, timesUs.at(-1)!), 0) + periodUs;
   const least = longestUs / Number.MAX_SAFE_INTEGER;
@@ -93,7 +92,7 @@ function scaledPeriod({ nodes, periodUs }: Recordings, speedup: number): number 
   });
 }
 
-/** Smallest and largest of each node's first tenth of samples. */
+/** Minimum and maximum over the first tenth of each node's samples. */
 function earlyRange(traces: readonly Trace[]): readonly [number, number] {
   let low = Number.POSITIVE_INFINITY;
   let high = Number.NEGATIVE_INFINITY;

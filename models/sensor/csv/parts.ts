@@ -1,11 +1,11 @@
-/** Parts of a log that are played instead of the whole, one directly after another. */
+/** Excerpts of a log (the `parts` setting), replayed back to back instead of the whole log. */
 import { setting } from "../../../sim/base/parameters.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { Recording, Recordings } from "../../../src/files/recording/recording.ts";
 import type { Window } from "../windows.ts";
 import { firstNotBefore, type Told } from "./trace.ts";
 
-/** In the order of time and disjoint, µs since the log's first row: [from, to). */
+/** Sorted, disjoint intervals [from, to) in µs since the log's first row. */
 export type Parts = readonly Window[];
 
 export const partsParameter = setting({
@@ -21,7 +21,10 @@ export const partsParameter = setting({
   doc: "Parts of the log that are played instead of the whole, one directly after another: [[0 d, 2 d], [5 d, 7 d]], in the log's own time since its first row.",
 });
 
-/** @throws SettingError where parts overlap, reach beyond the log or hold none of its rows */
+/**
+ * Validates the excerpts.
+ * @throws SettingError if they overlap, extend beyond the log or contain no rows
+ */
 export function checkParts(parts: Parts, { nodes, periodUs }: Recordings, fileName: string): void {
   const lengthUs = nodes.reduce((longest, { timesUs }) => Math.max(longest, timesUs.at(-1)!), 0) + periodUs;
   parts.forEach(([from, to], i) => {
@@ -41,12 +44,12 @@ function trouble(found: string, expected: string): SettingError {
   return new SettingError({ path: "parts", found, expected });
 }
 
-/** How long all parts last, µs. */
+/** Returns the total duration of the excerpts. */
 export function lengthOf(parts: Parts): number {
   return parts.reduce((sum, [from, to]) => sum + to - from, 0);
 }
 
-/** What parts hold of a recording, in the time of the parts. */
+/** Cuts the excerpts from a recording and concatenates them in time. */
 export function recordingIn({ timesUs, values, lines }: Recording, parts: Parts): Recording {
   const rows = rowsOf(timesUs, parts);
   const times = cellsOf(timesUs, rows);
@@ -60,13 +63,13 @@ export function recordingIn({ timesUs, values, lines }: Recording, parts: Parts)
   return { timesUs: times, values: cellsOf(values, rows), lines: cellsOf(lines, rows) };
 }
 
-/** The same of what is known of it. */
+/** Cuts the excerpts from a recording's annotations. */
 export function toldIn({ timesUs }: Recording, { windows, messages }: Told, parts: Parts): Told {
   const subjects = messages?.subjects && cellsOf(messages.subjects, rowsOf(timesUs, parts));
   return { windows: windows && windowsIn(windows, parts), messages: messages && { ...messages, subjects } };
 }
 
-/** Gives the position in a recording of a row of its parts. */
+/** Returns a mapping from row indices in the excerpts to those in the recording. */
 export function rowFinder(timesUs: Float64Array, parts: Parts): (row: number) => number {
   const rows = rowsOf(timesUs, parts);
   return (row) => {
@@ -79,7 +82,7 @@ export function rowFinder(timesUs: Float64Array, parts: Parts): (row: number) =>
   };
 }
 
-/** The rows that parts hold, each part's as [first, end). */
+/** Each excerpt's rows as [first, end). */
 function rowsOf(timesUs: Float64Array, parts: Parts): readonly Window[] {
   return parts.map(([from, to]) => [firstNotBefore(timesUs, from), firstNotBefore(timesUs, to)]);
 }

@@ -1,28 +1,24 @@
-/** Truth for series that nobody labelled: what counts as a change of state. */
+/** Derives ground truth for unlabelled series by detecting changes of state. */
 import type { Window } from "../windows.ts";
 
-/** Settings of {@link stateChanges}; times in the file's own µs. */
+/** Times are in log time. */
 export interface ChangeRule {
-  /** How far a value must move to be another state, in sensor units. */
+  /** Threshold for a new state, in sensor units. */
   readonly change: number;
-  /** How long it must stay there. */
+  /** Time for which the threshold must stay exceeded. */
   readonly holdUs: number;
-  /** A longer step between samples means that the sensor was absent. */
+  /** A longer gap between samples counts as sensor absence. */
   readonly absentAfterUs: number;
 }
 
 /**
- * The changes of state of a series.
- *
- * The held state h is at first the first sample. A departure begins with a sample x, |x − h| > change, and lasts while
- * every later sample is more than `change` away from h on the same side; a sample on the other side begins a departure
- * of its own, any other ends it. At the first sample taken `hold` or more after its beginning, the departure has become
- * a change of state, and that sample's value is the new h. Time in which the sensor was absent counts for nothing: the
- * sample after it begins the departure anew. With `hold` 0, each departing sample is a change at once.
- *
- * A change's window runs from the sample that began the departure to the one that confirmed it, both included: this is
- * when the news is new. A state that is held ever after is no lasting alarm.
- * @returns windows [start, end) in time order; the end is 1 µs after the confirming sample
+ * Detects the state changes of a series.
+ * The state h starts as the first sample. A departure begins at a sample x with |x − h| > change and continues while samples exceed the
+ * threshold on the same side. A sample beyond the opposite threshold starts a new departure; any other ends it. The first sample at least
+ * `hold` after the start confirms the change and becomes the new h. A gap restarts the departure. With `hold` 0, every departing sample is
+ * a change.
+ * A change's window spans the first to the confirming sample, inclusive; staying in the new state is not an alarm.
+ * @returns windows [start, end) in time order, each ending 1 µs after the confirming sample
  */
 export function stateChanges(timesUs: Float64Array, values: Float64Array, rule: ChangeRule): Window[] {
   const { change, holdUs, absentAfterUs } = rule;

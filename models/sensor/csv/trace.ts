@@ -1,4 +1,4 @@
-/** A recording placed in the time of a run, with its truth, and turned so that nodes sharing a file do not march in step. */
+/** A recording with its ground truth in simulation time. Traces are rotated so that nodes sharing a file are not synchronised. */
 
 import type { Quantities } from "../../../sim/base/quantities.ts";
 import type { TextTable } from "../../../sim/base/texts.ts";
@@ -6,40 +6,39 @@ import type { Recording } from "../../../src/files/recording/recording.ts";
 import type { LogPlace, SensorSeries, Subjects } from "../sensor.ts";
 import { clipWindows, mergeWindows, type Window } from "../windows.ts";
 
-/** One node's samples from run time 0 on. Times are strictly rising integers in µs. */
+/** One node's samples from time 0. Times are strictly increasing integers. */
 export interface Trace {
   readonly timesUs: Float64Array;
   readonly values: Float64Array;
   /** 1 = inside a window. */
   readonly labels: Uint8Array;
-  /** Sorted and disjoint, `undefined` where nobody knows the truth. */
+  /** Sorted and disjoint; `undefined` without ground truth. */
   readonly windows: readonly Window[] | undefined;
-  /** Where the values stand for something else than single readings. */
+  /** Set if the values are not scalar readings. */
   readonly messages?: Messages | undefined;
-  /** Where the samples come from, by their positions in the trace. */
+  /** Maps trace indices back to the log. */
   readonly log?: LogPlace | undefined;
 }
 
-/** What is known of a recording, in its own time. */
+/** Ground truth and semantics of a recording, in log time. */
 export interface Told {
-  /** [startUs, endUs); `undefined` where nobody knows the truth. */
+  /** [startUs, endUs); `undefined` without ground truth. */
   readonly windows: readonly Window[] | undefined;
   readonly messages?: Messages | undefined;
 }
 
-/** What the values of such a trace stand for: texts, or several quantities. */
+/** Interpretation of a trace whose values encode texts or several quantities. */
 export interface Messages {
   readonly texts?: TextTable;
   readonly quantities?: Quantities;
-  /** What each sample is about; `undefined` where nobody said. */
+  /** Each sample's subject, if labelled. */
   readonly subjects: Uint32Array | undefined;
   readonly meanings: Pick<Subjects, "isAbout" | "nameOf">;
 }
 
 /**
- * Divides time by `speedup` and labels what lies inside the windows. Samples that would fall on one microsecond follow
- * each other 1 µs apart.
- * @param windows in the recording's time, [startUs, endUs)
+ * Divides time by `speedup` and labels the samples inside the windows. Samples that would share a microsecond are spaced 1 µs apart.
+ * @param windows [startUs, endUs) in log time
  */
 export function traceOf(
   recording: Pick<Recording, "timesUs" | "values">,
@@ -68,7 +67,7 @@ function labelsInside(timesUs: Float64Array, windows: readonly Window[]): Uint8A
   return labels;
 }
 
-/** The first index whose time is not before this instant, or the length. */
+/** Binary search for the first index with a time ≥ `timeUs`; returns the length if there is none. */
 export function firstNotBefore(timesUs: Float64Array, timeUs: number): number {
   let low = 0;
   let high = timesUs.length;
@@ -80,19 +79,18 @@ export function firstNotBefore(timesUs: Float64Array, timeUs: number): number {
   return low;
 }
 
-/** How a trace is turned; all in µs. */
 interface Turn {
-  /** The length of the whole, after which it begins again. */
+  /** Period of the rotation. */
   readonly lengthUs: number;
-  /** In [0, lengthUs): what was at time t is at (t + shift) mod length. */
+  /** In [0, lengthUs): time t maps to (t + shift) mod length. */
   readonly shiftUs: number;
   readonly durationUs: number;
 }
 
 /**
- * The share of a file's length by which the n-th of the nodes sharing it is ahead: 0, 1/2, 1/4, 3/4, 1/8 …, evenly
- * spread however many they are, and the same for a node whether or not others are added.
- * Source: J. G. van der Corput, "Verteilungsfunktionen", 1935 (the bits of n mirrored at the binary point).
+ * Returns the n-th node's offset into a shared file, as a fraction: 0, 1/2, 1/4, 3/4, 1/8 … Offsets are evenly spread for any node count
+ * and do not change when nodes are added.
+ * Source: J. G. van der Corput, "Verteilungsfunktionen", 1935.
  */
 export function evenShare(nodeIndex: number): number {
   let share = 0;
@@ -104,7 +102,7 @@ export function evenShare(nodeIndex: number): number {
   return share;
 }
 
-/** The samples and the truth of a turned trace. Nothing is copied; a run longer than the trace goes on without samples. */
+/** Returns a rotated view of a trace, without copying. A run longer than the trace continues without samples. */
 export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Turn): SensorSeries {
   const { timesUs: traceUs, values: traceValues, labels: traceLabels } = trace;
   const total = traceUs.length;
@@ -146,7 +144,7 @@ export function traceSeries(trace: Trace, { lengthUs, shiftUs, durationUs }: Tur
   };
 }
 
-/** Windows turned with the samples; one that crosses the end goes on at the beginning, as a second window. */
+/** A window that wraps around the end is split in two. */
 function turnWindows(windows: readonly Window[], lengthUs: number, shiftUs: number): Window[] {
   const turned: Window[] = [];
   for (const [start, end] of clipWindows(windows, lengthUs)) {

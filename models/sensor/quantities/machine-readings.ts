@@ -1,4 +1,4 @@
-/** Machines of which several quantities are measured at once: noise, and faults that shift one of them or all together. */
+/** Synthetic machines with several measured quantities: Gaussian noise, plus anomalies that shift one quantity or all of them. */
 import { deriveKey, type Key, normal, uniform, uniformBelow } from "../../../sim/base/chance.ts";
 import { describe, type Values } from "../../../sim/base/parameters.ts";
 import { Quantities } from "../../../sim/base/quantities.ts";
@@ -44,14 +44,14 @@ export const machineParameters = describe({
 
 type MachineSettings = Values<typeof machineParameters>;
 
-/** A quantity as the scenario says it. */
+/** A quantity as declared in the scenario. */
 export interface Measured {
   readonly name: string;
   readonly unit: string | undefined;
   readonly range: readonly [number, number];
 }
 
-/** Readings are told apart this far beyond either end of the range, as a share of it. */
+/** Readings are resolved up to this fraction of the range beyond either end. */
 const BEYOND = 0.25;
 
 export function machineReadings(measured: readonly Measured[], settings: MachineSettings): Sensor {
@@ -101,7 +101,6 @@ function readingsOf(
   };
 }
 
-/** Draws what one machine's sensors read. */
 function machineOf(settings: MachineSettings, quantities: Quantities, key: Key, episodes: Episodes) {
   const keysOf = (purpose: string) => quantities.all.map(({ name }) => deriveKey(deriveKey(key, purpose), name));
   const [noiseKeys, signKeys] = [keysOf("noise"), keysOf("sign")];
@@ -109,7 +108,7 @@ function machineOf(settings: MachineSettings, quantities: Quantities, key: Key, 
   const readings = new Float64Array(quantities.all.length);
   return { subjectOf, sample };
 
-  /** 1: a fault shifts all quantities; 2 and more: one of them; 0: there is none. */
+  /** 0: no anomaly; 1: all quantities shift; 2 + i: quantity i shifts. */
   function subjectOf(episode: number): number {
     if (episode < 0) return 0;
     if (uniform(togetherKey, episode) < settings.fault.together) return 1;

@@ -1,4 +1,4 @@
-/** Several quantities at once, such as temperature, humidity and the bands of a vibration's spectrum. */
+/** Sensor of several quantities at once, such as temperature, humidity and vibration bands. */
 import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
 import { mostSteps, Quantities } from "../../../sim/base/quantities.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
@@ -15,7 +15,7 @@ import type { Sensor, SensorContext } from "../sensor.ts";
 import { type Measured, machineParameters, machineReadings } from "./machine-readings.ts";
 import { Extent } from "./steps.ts";
 
-/** One number tells 90 steps of each of so many quantities apart, or about 1 % of a range. */
+/** With this many quantities packed into one number, each has 90 steps, about 1 % of its range. */
 const MOST_QUANTITIES = 8;
 
 const parameters = describe({
@@ -60,7 +60,7 @@ const parameters = describe({
 
 type LogSettings = Omit<Values<typeof parameters>, "file" | "machine">;
 
-/** Several quantities from a log, or from machines that are made up: exactly one of both is given. */
+/** The catalogue entry `quantities`: takes either a log file or a synthetic machine. */
 export const quantities = defineModel({
   summary: "Several quantities at once: from a log, or from machines that are made up",
   source: "own definition; what counts as an event as documented with its settings",
@@ -76,7 +76,7 @@ export const quantities = defineModel({
   },
 });
 
-/** A sensor that plays a log. See {@link logSensor}. */
+/** See {@link logSensor}. */
 function logOf(file: string, settings: LogSettings, context: SensorContext): Sensor {
   const { timestamp, event, node, speedup, parts } = settings;
   const fileName = baseName(file);
@@ -103,7 +103,7 @@ function logOf(file: string, settings: LogSettings, context: SensorContext): Sen
   return { ...logSensor(log), quantities };
 }
 
-/** Keeps the readings of each row, which gets its number for a value until all are known. */
+/** Collects each row's readings. A row's value is its index until all ranges are known. */
 class RowCollector {
   readonly events = new EventColumn();
   readonly #measured: readonly Measured[];
@@ -117,7 +117,7 @@ class RowCollector {
     this.#numberOf = numberOf;
   }
 
-  /** A row in which any quantity is missing has no number. */
+  /** Returns NaN if any quantity is missing. */
   readonly row: CellReader = (cell, event, line, others) => {
     const readings = [cell, ...others].map(this.#numberOf);
     if (readings.some(Number.isNaN)) return Number.NaN;

@@ -1,16 +1,16 @@
-/** The steps in which quantities are counted, so that one number tells several of them. */
+/** Chooses quantisation steps so that several quantities can be packed into one number. */
 import { mostSteps, type Quantity } from "../../../sim/base/quantities.ts";
 
-/** Steps of a unit at most: six digits after the point. */
+/** Six decimal places. */
 const PER_UNIT_MAX = 1e6;
-/** A reading may be off by this part of a step, since decimal fractions are not exact. */
+/** Tolerance as a fraction of a step, since decimal fractions are inexact in binary. */
 const EXACT = 1e-6;
 
-/** Readings of one quantity, as far as its steps depend on them. */
+/** Tracks the range and decimal resolution of one quantity's readings. */
 export class Extent {
   low = Number.POSITIVE_INFINITY;
   high = Number.NEGATIVE_INFINITY;
-  /** The smallest decimal step of which all readings are multiples. */
+  /** Smallest power of ten that makes all readings integers. */
   #perUnit = 1;
 
   take(reading: number): void {
@@ -19,7 +19,7 @@ export class Extent {
     while (this.#perUnit < PER_UNIT_MAX && !isWhole(reading * this.#perUnit)) this.#perUnit *= 10;
   }
 
-  /** Exact where so many steps suffice, else as fine as they allow. */
+  /** Lossless if `most` steps suffice, otherwise `most` uniform steps. */
   steps(most: number): Pick<Quantity, "low" | "step" | "steps"> {
     const exact = Math.round((this.high - this.low) * this.#perUnit) + 1;
     if (exact <= most) return { low: this.low, step: 1 / this.#perUnit, steps: exact };
@@ -31,7 +31,7 @@ function isWhole(value: number): boolean {
   return Math.abs(value - Math.round(value)) < EXACT;
 }
 
-/** As fine as one number can tell so many quantities apart, over a range. */
+/** Returns the finest steps over a range with which `quantities` values fit into one number. */
 export function finestSteps(low: number, high: number, quantities: number): Pick<Quantity, "low" | "step" | "steps"> {
   const steps = mostSteps(quantities);
   return { low, step: (high - low) / (steps - 1), steps };

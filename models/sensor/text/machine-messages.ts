@@ -1,4 +1,4 @@
-/** Messages that machines write about themselves: mostly nothing new, in changing words, and now and then a fault. */
+/** Synthetic machine log messages: mostly routine status in varying wording, with occasional machine faults. */
 
 import { deriveKey, type Key, uniform, uniformBelow } from "../../../sim/base/chance.ts";
 import { describe, type Values } from "../../../sim/base/parameters.ts";
@@ -38,11 +38,11 @@ type MachineSettings = Values<typeof machineParameters>;
 
 const matters: readonly Matter[] = [...routineMatters, ...faults];
 const texts = new TextTable(matters.flatMap(({ wordings }) => wordings.flat()));
-/** What each text is about: the place of its fault from 1 on, or 0. */
+/** Each text's 1-based fault index, or 0 for routine texts. */
 const aboutText = matters.flatMap(({ wordings }, matter) =>
   wordings.flat().map(() => Math.max(0, matter - routineMatters.length + 1)),
 );
-/** The numbers of the texts of each matter's wordings. */
+/** Text indices by topic and wording. */
 const numbersOf = matters.map(({ wordings }) => wordings.map((one) => one.map((text) => texts.numberOf(text)!)));
 
 export function machineMessages(settings: MachineSettings): Sensor {
@@ -84,14 +84,14 @@ function messagesOf(settings: MachineSettings, key: Key, phaseUs: number, durati
   };
 }
 
-/** Draws what a machine writes. Each draw belongs to a message, a fault or a stretch of time, so that texts do not depend on each other. */
+/** Each draw is keyed by message, fault or time slot, so texts are independent of one another. */
 function wordsOf(settings: MachineSettings, key: Key) {
   const purposes = ["fault", "matter", "first-wording", "reworded", "wording", "number"];
   const [faultKey, matterKey, firstKey, rewordedKey, wordingKey, numberKey] = purposes.map((name) =>
     deriveKey(key, name),
   );
   const faultOf = (episode: number) => (episode < 0 ? 0 : 1 + uniformBelow(faultKey, episode, faults.length));
-  /** @param occasion a number of its own for each fault and stretch of time */
+  /** @param occasion unique index of the fault or time slot */
   const text = (matter: number, occasion: number, ordinal: number) => {
     const wordings = numbersOf[matter]!;
     const isReworded = uniform(rewordedKey, ordinal) < settings.reworded;

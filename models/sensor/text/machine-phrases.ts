@@ -1,14 +1,11 @@
-/**
- * What machines write about themselves, in several wordings each. Own sentences, made up in the manner of maintenance logs; a language
- * model wrote them.
- */
+/** Corpus of machine log messages, with several wordings per topic. A language model wrote them in the style of maintenance logs. */
 
-/** Stands for a number that every message may have its own of: {@link NUMBERS}. */
+/** Replaced by each of {@link NUMBERS}. */
 const SLOT = "#";
 /** Degrees, seconds or parts. */
 const NUMBERS = Array.from({ length: 20 }, (_, i) => String(40 + i));
 
-/** Nothing that matters: one matter a line. */
+/** Routine messages, one topic per line. */
 const ROUTINE = `
 Production running normally | All well, machine is running | Running without faults | Machine in operation, nothing to report
 Self-test passed | Self-test finished, no faults found | All checks passed | Daily self-test without findings
@@ -21,7 +18,7 @@ Operator logged in | New operator at the machine | Shift change, operator signed
 Tool changed as planned | Planned tool change finished | New tool in place, as scheduled | Tool replaced on schedule
 Chips cleared | Work area cleaned | Chip conveyor emptied | Cleaning finished`;
 
-/** Faults: a name, and what is written while it lasts. */
+/** Fault messages, one fault per line: its name, then its wordings. */
 const FAULTS = `
 bearing hot: Bearing temperature above limit | Main bearing is overheating | Spindle bearing far too warm | Bearing at 94 degrees, limit exceeded
 coolant low: Coolant level low | Not enough coolant in the tank | Coolant tank almost empty | Coolant is running out
@@ -44,7 +41,7 @@ voltage dip: Supply voltage too low | Dip in the mains voltage | Mains voltage b
 controller lost: No connection to the controller | Controller cannot be reached | Link to the controller is down | Controller does not respond
 water: Water below the machine | Machine is standing in water | Water leak at the cooling line | Cooling line is dripping`;
 
-/** A matter and the texts of each of its wordings; those with a number have one for each. */
+/** A topic with the texts of each wording; a wording with a placeholder has one text per number. */
 export interface Matter {
   readonly name: string;
   readonly wordings: readonly (readonly string[])[];

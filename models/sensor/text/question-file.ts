@@ -3,7 +3,7 @@ import { SettingError } from "../../../sim/base/setting-error.ts";
 import { type ColumnWords, readNamedTable } from "../../../src/files/site/named-columns.ts";
 import type { QuestionMatter } from "./question-phrases.ts";
 
-/** What people call these columns. Own collection. */
+/** Accepted column names. Our choice. */
 const WORDS: ColumnWords<"text" | "topic" | "answer"> = {
   text: ["text", "question", "message", "sentence", "subject", "frage", "nachricht"],
   topic: ["topic", "team", "category", "queue", "department", "genre", "thema", "kategorie"],
@@ -11,9 +11,9 @@ const WORDS: ColumnWords<"text" | "topic" | "answer"> = {
 };
 
 /**
- * The matters of a table in the order in which they first come; without a column of answers, one for each topic. Of each, every other
- * text is taught.
- * @throws SettingError where the file holds something else, or nothing is left to ask
+ * Reads a table of user-supplied questions and groups them by answer (or by topic, without an answer column), in order of appearance. Texts
+ * alternate between the training and the test set.
+ * @throws SettingError if columns are missing or no test texts remain
  */
 export function mattersIn(content: string, path: string): readonly QuestionMatter[] {
   const table = readNamedTable(content, path, WORDS);

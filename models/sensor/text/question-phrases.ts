@@ -1,10 +1,9 @@
 /**
- * What people in a building write to its service desk: who should see to it, what it is about, and several wordings. Own sentences, which
- * a language model wrote. Some share their words with another trade, as real ones do: a radiator that trips a fuse, a badge that is
- * locked out.
+ * Corpus of requests to a building's service desk, by trade and intent, written by a language model. As in real data, some share words with
+ * another trade: a radiator that trips a fuse, a badge that is locked out.
  */
 
-/** One matter a line, below the trade that sees to it. Models learn from every other wording, and are asked the rest. */
+/** One intent per line, under the responsible trade. Wordings alternate between the training and the test set. */
 const PHRASES = `
 # plumber
 no hot water: There is no hot water in the kitchen | The shower only gives cold water | The water from the tap does not get warm | No warm water on the second floor | The hot tap runs cold | We have had no hot water since this morning | The water stays cold however long it runs | The boiler gives no hot water | I had to take a cold shower | The water in the bathroom is lukewarm at best | Can somebody look at the boiler, the water is cold | Washing up with cold water again | Hot water is gone on our floor | The water heater has stopped working | Still freezing after running it for five minutes
@@ -30,20 +29,19 @@ door does not lock: The front door does not lock | The lock of the office door i
 stuck window: The window does not close | The window in room 4 is jammed | The handle of the window is broken | Rain comes in through the window | The window does not open | The blind at the window is stuck | A window pane is cracked | The window is not tight, and it is draughty | The blind does not come down | The shutter is stuck halfway | The skylight does not close | The cord of the blind is torn | Somebody has smashed a window | The motor of the shutter hums, and nothing moves | The sun blinds me at my screen
 broken chair: My chair is broken | The desk wobbles | A leg of the table has come off | The armrest of my chair is loose | I need a new office chair | The drawer of my desk is stuck | The shelf has fallen off the wall | The seat of my chair sinks down | The cupboard door hangs loose | We need four more chairs in the meeting room | The table in the kitchen is scratched and wobbly | Please carry the old desk to the cellar | The wheels of my chair are stuck | The coat rack has fallen over | My back hurts from sitting on this thing`;
 
-/** A matter: who sees to it, its name, and its wordings by use. */
+/** An intent with its responsible trade and its wordings. */
 export interface QuestionMatter {
-  /** The trade's place, from 0 on. */
+  /** Index of the trade. */
   readonly topic: number;
   readonly name: string;
-  /** Known to those who answer. */
   readonly taught: readonly string[];
-  /** Never heard before by them. */
+  /** Unseen in training. */
   readonly asked: readonly string[];
 }
 
 const trades = PHRASES.split("\n# ").slice(1);
 
-/** "plumber" … */
+/** Trade names: "plumber" … */
 export const topics: readonly string[] = trades.map((trade) => trade.split("\n")[0]);
 
 export const questionMatters: readonly QuestionMatter[] = trades.flatMap((trade, topic) =>

@@ -1,4 +1,4 @@
-/** Questions that people ask: each is one event, and heard of once somebody has answered it rightly. */
+/** Sensor that produces people's questions. Each question is one event, detected once it is answered correctly. */
 import { deriveKey, type Key, uniformBelow } from "../../../sim/base/chance.ts";
 import { describe, type Values } from "../../../sim/base/parameters.ts";
 import { TextTable } from "../../../sim/base/texts.ts";
@@ -25,13 +25,12 @@ export const questionParameters = describe({
 
 type QuestionSettings = Values<typeof questionParameters>;
 
-/** Texts, and what each is about. */
 interface Questions {
   readonly matters: readonly QuestionMatter[];
   readonly texts: TextTable;
-  /** The place of each text's matter. */
+  /** Each text's intent index. */
   readonly answers: readonly number[];
-  /** The numbers of the texts that nobody has learnt from. */
+  /** Indices of the test texts. */
   readonly asked: readonly number[];
 }
 
@@ -74,7 +73,7 @@ export function questions(settings: QuestionSettings, context: SensorContext): S
 
 function aboutQuestions({ matters, texts, asked }: Questions): readonly string[] {
   const topics = new Set(matters.map(({ topic }) => topic)).size;
-  // Of a share, with 95 %: 1.96 standard deviations, which are largest at one half.
+  // 95 % margin of a proportion, at its worst case of one half.
   const margin = Math.ceil(196 * Math.sqrt(0.25 / asked.length));
   return [
     `People ask ${asked.length} different questions about ${matters.length} matters of ${topics} topics; models have learnt from ${texts.lessons!.length} others.`,
@@ -93,7 +92,7 @@ function questionsOf(
   const wordingKey = deriveKey(key, "wording");
   const textAt = (ordinal: number) => asked[uniformBelow(wordingKey, ordinal, asked.length)];
   const isAlike = (a: number, b: number) => (right === "topic" ? matters[a].topic === matters[b].topic : a === b);
-  // Two questions in a row about one matter are two events: each ordinal has a subject of its own kind, even or odd.
+  // The sample's parity is part of the subject, so consecutive questions with the same intent are separate events.
   const subjects: Subjects = {
     at: (ordinal) => 1 + 2 * answers[textAt(ordinal)] + (ordinal % 2),
     nameOf: (subject) => (subject === 0 ? "" : matters[(subject - 1) >> 1].name),

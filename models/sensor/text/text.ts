@@ -1,4 +1,4 @@
-/** Messages instead of readings: what machines and people write into a log. */
+/** Sensor that produces text messages instead of numeric readings. */
 import { defineModel, describe, type Values } from "../../../sim/base/parameters.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { eventWindows } from "../../../src/files/recording/event-column.ts";
@@ -53,7 +53,7 @@ const parameters = describe({
 
 type TextSettings = Values<typeof parameters>;
 
-/** Texts from a log, or from machines or people that are made up: exactly one of them is given. */
+/** The catalogue entry `text`: takes exactly one of a log file, a synthetic machine or synthetic questions. */
 export const text = defineModel({
   summary: "Messages instead of readings: from a log, or from machines or people that are made up",
   source: "own definition; what counts as an event as documented with its settings",
@@ -73,7 +73,7 @@ export const text = defineModel({
   },
 });
 
-/** A sensor that plays a log of messages. See {@link logSensor}. */
+/** See {@link logSensor}. */
 function logOf(
   file: string,
   settings: Omit<TextSettings, "file" | "machine" | "questions">,

@@ -1,6 +1,6 @@
 /**
- * What would turn the verdict of a study: each setting that was varied alone, judged in the same worlds, and ranked by whether
- * and where the verdict turns.
+ * One-at-a-time sensitivity analysis: each setting is varied alone on the same seeds, and ranked by whether and how soon it changes the
+ * result.
  */
 import type { Arm, FlipRange, Study, Written } from "../../../src/experiment/sweep/study.ts";
 import type { Side } from "../../../src/verdict/contest.ts";
@@ -9,7 +9,7 @@ import { kindOf, MARGIN } from "../../../src/verdict/need.ts";
 import { ERROR_MAX, type Verdict } from "../../../src/verdict/verdict.ts";
 import { factorWords } from "../../verdict/compared.ts";
 
-/** Who needs less; `equal` in practice, or `none` does the work. */
+/** The side with the lower cost; `equal` within the margin; `none` if neither meets the reliability target. */
 export type Winner = Side | "equal" | "none";
 
 /** One value that was tried. */
@@ -19,14 +19,13 @@ export interface JudgedStep {
   readonly finding: Finding;
   /** `undefined` while that is not certain. */
   readonly winner: Winner | undefined;
-  /** Who it would be if all worlds were as those seen; `undefined` where there are none. */
+  /** The winner by the seeds so far, certain or not; `undefined` without any. */
   readonly likely: Winner | undefined;
 }
 
 /**
- * `turns`: with some value another side needs less, or does the work alone; `ends`: with some value neither side is better;
- * `may`: one of both is likely, but not certain; `open`: it looks the same with all values, but that is not certain for each;
- * `holds`: the verdict is certainly the same with all values.
+ * `turns`: at some value another side wins; `ends`: at some value neither side wins; `may`: one of these is likely but not certain; `open`:
+ * no value seems to change the result, but that is not certain; `holds`: certainly none does.
  */
 export type Turn = "turns" | "ends" | "may" | "open" | "holds";
 
@@ -36,28 +35,31 @@ export interface JudgedRange extends Pick<FlipRange, "name" | "source" | "isOrde
 }
 
 export interface FlipVerdict {
-  /** The verdict that may turn. */
+  /** The winner with the scenario's own settings. */
   readonly winner: Winner | undefined;
   readonly isCertain: boolean;
-  /** What turns it first, and the soonest from the scenario's own value on. */
+  /** Settings that change the result come first, ordered by distance from the scenario's value. */
   readonly ranges: readonly JudgedRange[];
-  /** Values that were compared; the probability of an error is shared by all of them. */
+  /** Number of values compared; they share the error probability. */
   readonly comparisons: number;
 }
 
 const TURNS: readonly Turn[] = ["turns", "ends", "may", "open", "holds"];
 
-/** `undefined` where nothing was varied alone. @param verdict of the study, with the scenario's own settings */
+/**
+ * Runs the analysis; `undefined` if no setting was varied alone.
+ * @param verdict the result with the scenario's own settings
+ */
 export function flipVerdictOf(study: Study, { circumstances }: Verdict): FlipVerdict | undefined {
   const { flip } = study;
   const [own] = circumstances;
   if (flip === undefined || own === undefined) return undefined;
   const arms = new Map([...study.arms, ...flip.arms].map((arm) => [arm.id, arm]));
   const kind = kindOf({ ...study, arms: [...arms.values()] });
-  // What no protocol reads turns nothing.
+  // Skip settings that no protocol reads.
   const ranges = flip.ranges.filter(({ steps }) => steps.some((step) => step.arms.join() !== steps[0]!.arms.join()));
   const comparisons = ranges.reduce((sum, { steps }) => sum + steps.length - 1, 0);
-  // Each has two questions: who needs less, and who does not do the work.
+  // Each comparison has two tests: cost and reliability.
   const rule = { kind, mayMiss: study.verdict?.mayMiss, alpha: ERROR_MAX / comparisons / 2, isSpent: true };
   const reference = { finding: own, winner: winnerOf(own), likely: likelyOf(own) };
   const winner = reference.winner ?? reference.likely;
@@ -86,13 +88,13 @@ export function flipVerdictOf(study: Study, { circumstances }: Verdict): FlipVer
   };
 }
 
-/** Whether more worlds would tell no more of what turns the verdict. */
+/** Whether every value tried has a certain result, so that no more seeds are needed. */
 export function isFlipSettled(study: Study, verdict: Verdict): boolean {
   const ranges = flipVerdictOf(study, verdict)?.ranges ?? [];
   return ranges.every(({ steps }) => steps.every(({ winner }) => winner !== undefined));
 }
 
-/** Whether a step has another verdict than the scenario, for certain or as far as it looks. */
+/** Whether a step's winner differs from the reference: certainly if `isSure`, otherwise at least probably. */
 export function isTurned(
   { isOwn, winner, likely }: JudgedStep,
   reference: Winner | undefined,
@@ -123,27 +125,27 @@ function likelyOf({ rivals, comparison }: Finding): Winner | undefined {
   return Math.exp(-Math.abs(comparison.mean)) >= 1 - MARGIN ? "equal" : able[0]!.side;
 }
 
-/** How many values lie between the scenario's own and the first that turns the verdict; options are all next to each other. */
+/** Steps from the scenario's value to the nearest that changes the result; 1 for unordered options. */
 function distanceIn({ steps, own, isOrdered, turn }: JudgedRange, reference: Winner | undefined): number {
   const isSure = turn === "turns" || turn === "ends";
   const turned = steps.flatMap((step, i) => (isTurned(step, reference, isSure) ? [Math.abs(i - own)] : []));
   return turned.length === 0 ? 0 : isOrdered ? Math.min(...turned) : 1;
 }
 
-/** By how much the ratio of what both sides need changes at most, as a logarithm. */
+/** The largest change in the logarithm of the cost ratio. */
 function swingOf({ steps, own }: JudgedRange): number {
   const ratios = steps.map(({ finding }) => ratioOf(finding));
   const changes = ratios.map((ratio) => Math.abs(ratio - ratios[own]!)).filter(Number.isFinite);
   return Math.max(0, ...changes);
 }
 
-/** ln(need of MQTT / need of the other side). */
+/** ln(cost of MQTT / cost of the other side). */
 function ratioOf({ rivals, comparison }: Finding): number {
   const mean = comparison?.mean ?? Number.NaN;
   return rivals[0]?.side === "MQTT" || rivals[1]?.side === "Resonance" ? mean : -mean;
 }
 
-/** "0.880× energy": the first rival's ratio to the second so far. */
+/** "0.880× energy": the ratio of the first protocol to the second so far. */
 export function leadWords({ comparison, kind }: Finding): string {
   if (comparison === undefined || comparison.worlds === 0) return "";
   return factorWords(comparison.mean, kind);

@@ -1,4 +1,3 @@
-/** What would turn the verdict, as a part of a study's page: a ranked list that needs no script, no colour and no width. */
 import { bullets, type Html, html, tight } from "../../page/html.ts";
 import { capital } from "../../protocols/words.ts";
 import type { CsvTable } from "../csv.ts";
@@ -6,14 +5,12 @@ import { dataLink } from "../data-figure.ts";
 import { type FlipVerdict, isTurned, type JudgedRange, type JudgedStep, leadWords } from "./judge.ts";
 import { type FlipWords, valueWords } from "./words.ts";
 
-/** Prepared for a page and for a terminal. */
 export interface FlipView {
   readonly verdict: FlipVerdict;
   readonly words: FlipWords;
   readonly table: CsvTable;
 }
 
-/** Name of the file with the data. */
 export const FLIP_FILE = "flip.csv";
 
 export function flipSection({ verdict, words, table }: FlipView): Html {
@@ -35,7 +32,7 @@ function rangeItem(range: JudgedRange, verdict: FlipVerdict): Html {
   return html`<li><h3>${capital(range.name)}</h3><ul class="steps">${steps}</ul><small>Why these values: ${tight(range.source)}.</small></li>`;
 }
 
-/** "Resonance, 0.900× energy", with a question mark where that may be chance. */
+/** "Resonance, 0.900× energy", with a question mark if not significant. */
 function stepWords({ finding, winner, likely }: JudgedStep): string {
   const who = winner ?? likely;
   const doubt = winner === undefined ? "?" : "";

@@ -1,4 +1,4 @@
-/** What would turn a verdict, prepared for a page and for a terminal. */
+/** Presents the sensitivity analysis as sentences, an HTML section (no script or colour needed), CSV and JSON. */
 import type { Study } from "../../../src/experiment/sweep/study.ts";
 import type { Verdict } from "../../../src/verdict/verdict.ts";
 import { armNames } from "../../protocols/arm-names.ts";
@@ -7,7 +7,7 @@ import { type FlipVerdict, flipVerdictOf, isTurned } from "./judge.ts";
 import type { FlipView } from "./section.ts";
 import { flipWords } from "./words.ts";
 
-/** `undefined` where nothing was varied alone. */
+/** Builds the view; `undefined` if no setting was varied alone. */
 export function flipViewOf(study: Study, verdict: Verdict): FlipView | undefined {
   const found = flipVerdictOf(study, verdict);
   if (found === undefined) return undefined;
@@ -15,7 +15,7 @@ export function flipViewOf(study: Study, verdict: Verdict): FlipView | undefined
   return { verdict: found, words: flipWords(found, armNames({ arms, axes: study.axes })), table: tableOf(found) };
 }
 
-/** The same as plain data, for programs. */
+/** The view as plain data, for JSON output. */
 export function flipData({ verdict, words }: FlipView) {
   const { ranges, winner, isCertain, comparisons } = verdict;
   return {

@@ -1,4 +1,4 @@
-/** The sensitivity of a result to single settings, in sentences. */
+/** The sensitivity analysis in sentences. */
 import type { Written } from "../../../src/experiment/sweep/study.ts";
 import { ERROR_MAX } from "../../../src/verdict/verdict.ts";
 import { count, counted } from "../../number.ts";
@@ -14,9 +14,9 @@ export interface FlipWords {
   readonly headline: string;
   /** One for each setting that changes it or may, the nearest value first. */
   readonly turning: readonly string[];
-  /** Settings that do not, together in a sentence or two. */
+  /** A sentence or two on the settings that do not change it. */
   readonly others: readonly string[];
-  /** How sure that is; empty where nothing is said. */
+  /** A note on the method; "" if there is no result. */
   readonly confidence: string;
 }
 
@@ -46,7 +46,7 @@ export function flipWords(verdict: FlipVerdict, nameOf: NameOf): FlipWords {
 interface Standing {
   readonly isCertain: boolean;
   readonly isOpen: boolean;
-  /** How many more seeds would tell. */
+  /** How many more seeds may settle it, as text. */
   readonly more: string;
 }
 
@@ -60,7 +60,7 @@ function headlineOf(sure: number, likely: number, { isCertain, isOpen, more }: S
     : `No setting tried changes ${result}.`;
 }
 
-/** "about 4 more seeds", as far as that can be foreseen for all that is open. */
+/** "about 4 more seeds", if that can be predicted for every open step. */
 function moreWords(ranges: readonly JudgedRange[]): string {
   const open = ranges.flatMap(({ steps }) => steps.filter(({ winner, isOwn }) => winner === undefined && !isOwn));
   const counts = open.map(({ finding }) => finding.moreWorlds ?? Number.NaN);
@@ -82,7 +82,7 @@ function turningWords(range: JudgedRange, { winner }: FlipVerdict, nameOf: NameO
   return `${capital(range.name)} ${parts.join("; ")}${isSure ? perhapsSooner(range, winner, turned) : ""}.`;
 }
 
-/** Whether a value closer to the scenario's own may change the result already. */
+/** A note if a value closer to the scenario's may already change the result. */
 function perhapsSooner(range: JudgedRange, winner: Winner | undefined, turned: readonly number[]): string {
   const { steps, own, isOrdered } = range;
   const distance = (place: number): number => Math.abs(place - own);
@@ -93,7 +93,7 @@ function perhapsSooner(range: JudgedRange, winner: Winner | undefined, turned: r
   return sooner < 0 ? "" : `; ${valueWords(steps[sooner]!.value)} may already change the result`;
 }
 
-/** Values at one end of what was tried: "1 s or more"; others one by one. */
+/** "1 s or more" for values at one end of the range; otherwise a list. */
 function placesWords({ steps, isOrdered, own }: JudgedRange, places: readonly number[]): string {
   const [first, last] = [places[0]!, places.at(-1)!];
   const isWhole = isOrdered && places.length > 1 && last - first === places.length - 1;

@@ -1,4 +1,3 @@
-/** The map of when silence pays: how much longer the first battery lasts, over two settings. */
 import { LIFE_TOLD_MAX } from "../../../src/verdict/need.ts";
 import type { SilenceCell, SilenceMap } from "../../../src/verdict/silence-map.ts";
 import type { Chart } from "../../charts/chart.ts";
@@ -11,11 +10,11 @@ import type { NamedAxis } from "../settings.ts";
 
 const TITLE = "How much longer batteries last when only changes are reported";
 
-/** px of a row, with room for two lines. */
+/** Row height for two lines, px. */
 const ROW = 44;
-/** px of a column that has room for "3.2 → 5.8 y". */
+/** Narrowest column that fits "3.2 → 5.8 y", px. */
 const COLUMN_MIN = 84;
-/** Colours reach at least so far on either side of 1, so that small differences look small. */
+/** The colour scale spans at least this factor on either side of 1, so that small differences look small. */
 const REACH_MIN = 2;
 /** Dark on every colour of the ramp, in both themes. */
 const TEXT = "#16181d";
@@ -82,7 +81,7 @@ function drawnOf({ across, up, factor, effect, isAgreed, failing, worlds, ...yea
   return {
     across,
     up,
-    // Within the margin nothing differs, and nothing looks as if it did.
+    // Differences within the margin get the neutral colour.
     log: failing !== undefined ? null : effect === "same" ? 0 : rounded(Math.log(factor)),
     factor: failing === undefined ? `${factorWords(factor)}${isAgreed ? "" : " ?"}` : "unfair",
     lives: livesWords(years),
@@ -107,7 +106,7 @@ function shortYears(years: number): string {
   return inTenths(Math.min(years, LIFE_TOLD_MAX));
 }
 
-/** "1.0", "4.6", "12": figures that stand below each other have the same form. */
+/** "1.0", "4.6", "12": one decimal below 10, so that values align. */
 function inTenths(value: number): string {
   return value < 9.95 ? value.toFixed(1) : short(value);
 }

@@ -1,4 +1,4 @@
-/** When silence pays, prepared for a page and for a terminal: sentences, the map, and its numbers as a table. */
+/** The lifetime gain from report by exception over two swept settings, as sentences, a heat map and a table. */
 import type { Study } from "../../../src/experiment/sweep/study.ts";
 import { type SilenceMap, silenceMapOf } from "../../../src/verdict/silence-map.ts";
 import { type Html, html, line } from "../../page/html.ts";
@@ -14,7 +14,7 @@ export interface SilenceView {
   readonly chart: StudyChart;
 }
 
-/** `undefined` for studies that do not ask when silence pays. */
+/** Builds the view; `undefined` if the study does not measure this gain. */
 export function silenceViewOf(study: Study, words: SettingWords): SilenceView | undefined {
   const map = silenceMapOf(study);
   if (map === undefined) return undefined;
@@ -45,7 +45,7 @@ function dataOf({ across, up, cells }: SilenceMap): CsvTable {
   };
 }
 
-/** The map for those who do not see it. */
+/** The heat map as a table, for screen readers. */
 function tableOf({ cells }: SilenceMap, [x, y]: readonly [NamedAxis, NamedAxis]): Html {
   const caption = `Gain in network lifetime from send-on-delta, by ${x.title} and ${y.title}`;
   const rows = y.steps.map((step, up) => {

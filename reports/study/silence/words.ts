@@ -9,11 +9,11 @@ import type { NamedAxis } from "../settings.ts";
 
 export interface SilenceWords {
   readonly headline: string;
-  /** Where it pays less or not at all, and how sure that is. */
+  /** Where it gains little or nothing, and whether the seeds agree. */
   readonly sentences: readonly string[];
 }
 
-/** How far these statements hold. */
+/** The method and its limits. */
 export const SILENCE_CONFIDENCE = `Lifetimes are capped at ${LIFE_TOLD_MAX} years, and count as equal within ${percentOf(MARGIN)}. Both protocols see the same readings and losses.`;
 
 export function silenceMapWords(map: SilenceMap, axes: readonly [NamedAxis, NamedAxis]): SilenceWords {
@@ -49,7 +49,7 @@ function placeWords({ across, up }: SilenceCell, [x, y]: readonly [NamedAxis, Na
   return `${x.title} ${x.steps[across]!}, ${y.title} ${y.steps[up]!}`;
 }
 
-/** The ends of both axes at which nothing pays: "It gains nothing where the sampling interval is 5 min or more." */
+/** The ends of the axes without a gain: "It gains nothing where the sampling interval is 5 min or more." */
 function idleWords(cells: readonly SilenceCell[], [x, y]: readonly [NamedAxis, NamedAxis]): string {
   const ends = [endWords(x, cells, "across"), endWords(y, cells, "up")].flat();
   return ends.length === 0 ? "" : `It gains nothing where ${ends.join(", and where ")}.`;

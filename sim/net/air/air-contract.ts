@@ -1,4 +1,4 @@
-/** The types that the air shares with its neighbours. */
+/** Types shared by the wireless channel and the MAC layers. */
 
 import type { Keys } from "../../base/keys.ts";
 import type { FrameOutcome } from "../outcome.ts";
@@ -6,38 +6,39 @@ import type { Finished } from "./finished.ts";
 import type { SpreadLayer } from "./physical-layer.ts";
 import type { RadioRows } from "./radio-rows.ts";
 
-/** What a radio does. Only a listening one can lock; an asleep one may be woken by its policy. */
+/** Radio modes. Only a listening radio can lock on a frame; its MAC may wake a sleeping one. */
 export const MODE = { down: 0, asleep: 1, listening: 2, receiving: 3, turning: 4, transmitting: 5 } as const;
 export type Mode = (typeof MODE)[keyof typeof MODE];
 
-/** Sent to nobody in particular. */
+/** The broadcast destination. */
 export const TO_ALL = -1;
-/** No outcome: a transmission was not meant for whom it reached. */
+/** Outcome at a receiver that the frame was not meant for. */
 export const NOT_TOLD = -1;
-/** Settings of the air. */
 export interface AirOptions {
   readonly layer: SpreadLayer;
   readonly rows: RadioRows;
-  /** The present, µs: read where it is needed, since a double that passes from function to function is allocated. */
+  /** The simulation clock; read where needed, since a double passed between functions would be boxed. */
   readonly clock: { readonly nowUs: number };
-  /** Each node's key of the purpose "frame-error". */
+  /** Each node's key for the "frame-error" RNG stream. */
   readonly frameErrorKeys: Keys;
   readonly lockThresholdDb: number;
-  /** The power, dB above noise, from which a clear-channel assessment finds the channel busy. */
+  /** CCA energy threshold. */
   readonly ccaAboveNoiseDb: number;
   /**
-   * `physical`: a chunk ends whenever interference changes. `ns3`: only where interference begins, or the frame ends; the
-   * chunk is then judged by the interference at its end, so that what ended within it is forgotten.
+   * `physical`: a chunk ends whenever interference changes. `ns3`: only when interference begins or the frame ends; the chunk is judged by
+   * the interference at its end, so interferers that ended within it are ignored.
    */
   readonly errorRule: "physical" | "ns3";
-  /** Whether something beside noise and interference takes a frame on its way. Pure; left out: nothing does. */
+  /** Tests for frame loss other than by noise and interference. Pure. */
   readonly isTaken?: ((transmitter: number, receiver: number, startUs: number) => boolean) | undefined;
 }
 
-/** What the air tells the medium access. `ended` may act at once; `missed` may come from within a row. */
+/**
+ * Callbacks from the channel to the MAC. `ended` may act immediately; `missed` may be called while a row of receivers is being iterated.
+ */
 export interface AirListener {
-  /** A transmission is over, and with it the receptions `from` … `to − 1` of those listed. */
+  /** A transmission has ended, with the receptions [from, to) of `finished`. */
   ended(transmitter: number, finished: Finished, from: number, to: number): void;
-  /** A receiver has not got a transmission that was meant for it (or, to all, that it could have got alone). */
+  /** A receiver missed a frame addressed to it, or a broadcast that it could have received without interference. */
   missed(receiver: number, transmitter: number, outcome: FrameOutcome): void;
 }

@@ -1,11 +1,9 @@
 /**
- * The air of one channel: transmissions, the interference that they add up to, and who is locked on what.
- *
- * A transmission is one begin and one end, however many hear it: each walks its row of receivers once. A receiver locks on
- * a frame's first bit, only when it listens and is idle, and only if the frame stands above noise and interference by the
- * lock threshold; it stays locked to the frame's end, hopeless or not (as ns-3's lr-wpan). While it is locked, stretches of
- * constant interference ("chunks") each add bits · ln(1 − BER) to the frame's chance; one draw at the end decides.
- * A node transmits one thing at a time, so a transmission is named by its transmitter.
+ * One wireless channel: transmissions, cumulative interference and receiver locks.
+ * A transmission is one begin and one end, each a single pass over its row of receivers. An idle, listening receiver locks on a frame's
+ * first bit if the SINR exceeds the lock threshold, and stays locked until the frame ends, as in ns-3's lr-wpan. Each period of constant
+ * interference ("chunk") adds bits · ln(1 − BER) to the log of the success probability; one draw at the end decides.
+ * A node sends one frame at a time, so a transmission is identified by its transmitter.
  */
 
 import type { Keys } from "../../base/keys.ts";
@@ -33,10 +31,10 @@ const BELOW_SENSITIVITY = numberOf("below-sensitivity");
 
 export class Air {
   readonly rows: RadioRows;
-  /** The power, in units, from which an assessment finds the channel busy. */
+  /** CCA threshold in power units. */
   readonly ccaUnits: number;
   readonly mode: Uint8Array;
-  /** Addressee of each node's transmission, or {@link TO_ALL}. */
+  /** Destination of each node's transmission, or {@link TO_ALL}. */
   readonly destination: Int32Array;
   readonly startUs: Float64Array;
   private readonly clock: AirOptions["clock"];
@@ -44,21 +42,20 @@ export class Air {
   private readonly chance: FrameChance;
   private readonly isTaken: AirOptions["isTaken"];
   private readonly creditsEnds: boolean;
-  /** Length of each node's transmission: of any radio's, up to 65,535 bytes. */
+  /** Length of each node's frame, up to 65,535 bytes. */
   readonly frameBytes: Uint16Array;
   private readonly interference: Interference;
   private readonly receptions: Receptions;
   readonly reach: Reach;
   readonly undisturbed: Undisturbed;
-  /** Transmissions on the air that can be disturbed. */
+  /** Number of ongoing transmissions, excluding the interference-free fast path. */
   private onAir = 0;
-  /** Links over which the frame that begins is missed. */
+  /** Links over which the starting frame is missed. */
   private readonly passed: Int32Array;
-  /** Receptions of transmissions that end, one within the other: nobody is locked on two. */
+  /** Stack of the receptions of ending transmissions, whose handling may nest. No node is locked on two. */
   private finished = roomForFinished(0);
-  /** Places of those that are lost. */
+  /** Indices of the lost receptions. */
   private readonly lost: Int32Array;
-  /** The most receivers of one transmission. */
   private readonly longest: number;
   private finishedTop = 0;
 
@@ -85,12 +82,12 @@ export class Air {
     this.makeRoom();
   }
 
-  /** Draws of whether frames arrive come from these keys, one a node, from now on. */
+  /** Switches the frame-error draws to new per-node keys. */
   rekey(keys: Keys): void {
     this.chance.rekey(keys);
   }
 
-  /** A frame begins: who can, locks on it; whom it was for and who cannot, has missed it. */
+  /** Starts a frame. Receivers lock on it if they can; intended receivers that cannot are reported as having missed it. */
   begin(transmitter: number, frameBytes: number, destination: number): void {
     const { receptions, listener, passed } = this;
     const { receiver, power } = this.rows;
@@ -103,9 +100,7 @@ export class Air {
     }
   }
 
-  /**
-   * A frame begins that is over before anything else happens. Returns false, and does nothing, where it might not arrive all the same.
-   */
+  /** Fast path for a frame that ends before any other event. Returns false, without effect, if it might still be lost. */
   beginUndisturbed(transmitter: number, frameBytes: number, destination: number): boolean {
     if (this.onAir > 0 || !this.undisturbed.reaches(transmitter, destination, frameBytes)) return false;
     this.undisturbed.transmitter = transmitter;
@@ -113,17 +108,17 @@ export class Air {
     return true;
   }
 
-  /** A transmission begins on which nobody locks of itself: its receivers are led to it by {@link catchCopy}. */
+  /** Starts a train of copies. Receivers lock on it only through {@link catchCopy}. */
   beginTrain(transmitter: number, frameBytes: number, destination: number): void {
     this.open(transmitter, frameBytes, destination);
   }
 
-  /** Lets a listening receiver lock on a copy that begins now within a train. Returns whether it did. */
+  /** Locks a listening receiver on a copy that starts now within a train. Returns whether it locked. */
   catchCopy(transmitter: number, edge: number): boolean {
     return this.receptions.lockOne(transmitter, this.frameBytes[transmitter], edge);
   }
 
-  /** The copy that a receiver caught is over: judges it. */
+  /** Ends the copy that a receiver caught, and decides its outcome. */
   endCopy(node: number): void {
     this.makeRoom();
     const { receptions, finished, finishedTop } = this;
@@ -134,7 +129,10 @@ export class Air {
     this.judge(transmitter, finishedTop, finishedTop + 1, true);
   }
 
-  /** A transmission ends. @param isWhole false where it was cut short, so that nobody gets it */
+  /**
+   * Ends a transmission.
+   * @param isWhole false if it was truncated, so that no node receives it
+   */
   end(transmitter: number, isWhole: boolean): void {
     const { undisturbed } = this;
     if (transmitter === undisturbed.transmitter) {
@@ -147,7 +145,7 @@ export class Air {
     const { receptions, finished } = this;
     const base = this.finishedTop;
     const top = receptions.findLocked(transmitter, finished, base);
-    // Before a credit is given to the others.
+    // Release these locks before the other receivers' chunks are closed.
     receptions.release(transmitter, finished, base, top);
     this.interference.end(transmitter, this.creditsEnds);
     this.judge(transmitter, base, top, isWhole);
@@ -158,22 +156,22 @@ export class Air {
     return this.receptions.lockedOn(node);
   }
 
-  /** The link over which the node's last lock came. */
+  /** The link of a node's last lock. */
   lastEdge(node: number): number {
     return this.receptions.linkOf(node);
   }
 
-  /** Total time that a node was locked on frames, µs. */
+  /** Total time that a node was locked on frames. */
   lockedUs(node: number): number {
     return this.receptions.lockedUs(node);
   }
 
-  /** A node that has transmitted cannot hear for so long, µs. */
+  /** Blocks a node's reception during its TX-to-RX turnaround. */
   deafen(node: number, durationUs: number): void {
     this.receptions.deafen(node, durationUs);
   }
 
-  /** Gives up what a node is receiving, if anything, for a reason. */
+  /** Aborts a node's current reception, if any. */
   dropLock(node: number, reason: FrameOutcome): void {
     const { receptions } = this;
     const transmitter = receptions.lockedOn(node);
@@ -185,17 +183,17 @@ export class Air {
     if (this.isMeantFor(node, transmitter, receptions.linkOf(node))) this.listener.missed(node, transmitter, reason);
   }
 
-  /** An assessment will look at the channel after so long, µs. */
+  /** Schedules a CCA to start after `afterUs`. */
   beginAssessment(node: number, afterUs: number): void {
     this.interference.watch(node, afterUs);
   }
 
-  /** The assessment ends (or is called off). Returns whether the channel was busy: by power, or by a lock. */
+  /** Ends or cancels a CCA. Returns whether the channel was busy, by energy or by a lock. */
   endAssessment(node: number): boolean {
     return this.interference.unwatch(node) >= this.ccaUnits || this.receptions.lockedOn(node) !== NOBODY;
   }
 
-  /** Makes room for all receivers of one more transmission that ends. (Whoever is still at it has the lists that there were.) */
+  /** Ensures space for the receivers of one more ending transmission. Outer calls keep their old arrays. */
   private makeRoom(): void {
     const least = this.finishedTop + this.longest + 1;
     if (this.finished.nodes.length < least) this.finished = roomForFinished(least);
@@ -224,7 +222,7 @@ export class Air {
     return mode === MODE.listening && !this.receptions.isDeaf(node) ? "collision" : "half-duplex";
   }
 
-  /** Says what became of a transmission at each of the receivers listed, who were locked on it. */
+  /** Decides and reports the outcome at each listed receiver. */
   private judge(transmitter: number, base: number, top: number, isWhole: boolean): void {
     const { finished } = this;
     this.finishedTop = top;
@@ -237,7 +235,7 @@ export class Air {
     this.finishedTop = base;
   }
 
-  /** What became of a transmission that was meant for them, at those who got it and those who did not. Lists and counts the latter. */
+  /** Writes each intended receiver's outcome, collects the failures in `lost` and returns their count. */
   private sort(transmitter: number, finished: Finished, base: number, top: number, outcome: number): number {
     const { lost } = this;
     const { nodes, links, isClear, outcomes } = finished;
@@ -257,7 +255,7 @@ export class Air {
     return count;
   }
 
-  /** Where the same draw would have lost a frame without interference, noise alone is to blame. */
+  /** A frame that the same draw would have lost without interference counts as lost to noise. */
   private blame(transmitter: number, finished: Finished, count: number): void {
     const { lost, chance } = this;
     const frameBytes = this.frameBytes[transmitter];
@@ -267,7 +265,7 @@ export class Air {
     }
   }
 
-  /** Takes from the receivers listed what something beside noise and interference takes; told to whom it was meant for. */
+  /** Applies the loss model and faults to received frames; only intended receivers report the loss. */
   private take(transmitter: number, base: number, top: number, isTaken: NonNullable<AirOptions["isTaken"]>): void {
     const { nodes, links, sinceUs, outcomes } = this.finished;
     for (let i = base; i < top; i++) {

@@ -1,7 +1,7 @@
 /** A field in cells: which nodes are near, and the total power of those far away. */
 import type { Position } from "../../../models/placement/placement.ts";
 
-/** Square cells of one cut-off distance a side: whoever is nearer than that is in the same cell or one that touches it. */
+/** Square cells whose side is the cut-off distance, so that all nodes within it are in the same or an adjacent cell. */
 export class Cells {
   readonly sideM: number;
   private readonly columns: number;
@@ -10,7 +10,7 @@ export class Cells {
   private readonly cellOf: Int32Array;
   private readonly aroundCell: Int32Array[] = [];
   private readonly beyondMw = new Map<number, number>();
-  /** Mean power between the centres of two cells, by their distance in rows and columns. */
+  /** Mean power between two cell centres, by their offset in rows and columns. */
   private far: Float64Array | undefined;
 
   constructor(positions: readonly Position[], sideM: number) {
@@ -28,7 +28,7 @@ export class Cells {
     for (let node = 0; node < positions.length; node++) this.members[this.cellOf[node]].push(node);
   }
 
-  /** Nodes in the node's own cell and those that touch it, ascending; the node itself is among them. */
+  /** Nodes in the same and adjacent cells, ascending and including `node`. */
   around(node: number): Int32Array {
     const cell = this.cellOf[node];
     const known = this.aroundCell[cell];
@@ -44,7 +44,7 @@ export class Cells {
     return sorted;
   }
 
-  /** The power of all cells that do not touch the node's own, each as if its nodes stood at the distance of the centres. */
+  /** Total power from all non-adjacent cells, using the distance between cell centres. */
   beyond(node: number, meanMw: (distanceM: number) => number): number {
     const cell = this.cellOf[node];
     const known = this.beyondMw.get(cell);

@@ -1,8 +1,7 @@
 /**
- * Rows from positions: every pair of nodes, or (in wide fields) only pairs near enough to matter.
- *
- * Leaving weak interferers out makes reception too good, more so the denser the network; `cut-off` therefore puts the
- * *mean* power of what it leaves out on top of each receiver's noise, given the fraction of time that a node is on the air.
+ * Builds the received-power rows from node positions: for all pairs or, in large fields, only for nearby ones.
+ * Ignoring weak interferers would overestimate reception, more so in dense networks. `cut-off` therefore adds their mean power, weighted by
+ * channel activity, to each receiver's noise.
  */
 
 import { byDistance } from "../../../models/channel/by-distance.ts";
@@ -13,38 +12,37 @@ import { Cells } from "./cells.ts";
 import type { RadioRows } from "./radio-rows.ts";
 import { buildRows, type RowSource } from "./rows.ts";
 
-/** Which weak links are left out. */
+/** Policy for omitting weak links. */
 export type Culling =
   | { readonly kind: "none" }
   | {
       readonly kind: "cut-off";
-      /** Links this far below the receiver's noise, dB, or further, are left out. */
+      /** Links at least this far below the receiver's noise are omitted. */
       readonly belowNoiseDb: number;
-      /** Mean fraction of time that a node is on the air: what is left out counts as noise with this weight. */
+      /** Mean fraction of time that a node transmits; omitted power counts as noise with this weight. */
       readonly activity: number;
     };
 
-/** Nodes in a field. */
 export interface Field {
   readonly positions: readonly Position[];
   readonly pathLoss: PathLoss;
   readonly transmitPowerDbm: number;
-  /** Each receiver's noise, dBm. */
+  /** Each receiver's noise floor. */
   readonly noiseDbm: readonly number[];
-  /** The ratio to noise and interference, dB, above which a receiver locks. */
+  /** SINR above which a receiver locks. */
   readonly lockThresholdDb: number;
   readonly culling: Culling;
 }
 
 /**
- * Links that would need a fade of more than this many standard deviations (one in 740) to stand above the cut-off are not
- * looked for: their mean counts as noise, like that of all who are left out.
+ * Links that would need shadowing beyond this many standard deviations (1 in 740) to exceed the cut-off are not examined; their mean power
+ * counts as noise.
  */
 const FADE_DEVIATIONS = 3;
 const LARGEST_DISTANCE_M = 1e6;
 const NO_LINK = Number.NEGATIVE_INFINITY;
 
-/** The rows of a field. */
+/** Builds the rows of a field. */
 export function rowsOfField(field: Field): RadioRows {
   const { positions, noiseDbm, lockThresholdDb, culling } = field;
   const common = { nodes: positions.length, noiseDbm: (node: number) => noiseDbm[node], lockThresholdDb };
@@ -73,17 +71,14 @@ function everyPair({ positions, pathLoss, transmitPowerDbm }: Field): RowSource[
   };
 }
 
-/** What is near, what the mean of the rest comes to, and where it is summed up. */
+/** The grid, the mean power by distance, and each node's sum of omitted power. */
 interface Nearby {
   readonly cells: Cells;
   readonly meanMw: (distanceM: number) => number;
   readonly farMw: Float64Array;
 }
 
-/**
- * Pairs in cells that touch. What is left out is added to `farMw`, to each node's sum in the order of the others: earlier
- * nodes in their turns, later ones in its own.
- */
+/** Enumerates pairs in adjacent cells. Omitted power is added to each node's `farMw` in ascending order of the other node. */
 function pairsNearby(field: Field, belowNoiseDb: number, { cells, meanMw, farMw }: Nearby): RowSource["pairsOf"] {
   const { positions, pathLoss, transmitPowerDbm, noiseDbm } = field;
   return (node, add) => {

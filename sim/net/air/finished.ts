@@ -1,18 +1,18 @@
-/** Receptions that have ended, in columns, until all of them have been reported. */
+/** Receptions that have ended and await reporting, as parallel arrays. */
 export interface Finished {
-  /** Who was locked, over which link, and since when, µs. */
+  /** The receiver, its link, and the start of its lock. */
   readonly nodes: Int32Array;
   readonly links: Int32Array;
   readonly sinceUs: Float64Array;
-  /** Natural logarithm of the chance that the frame has arrived whole. */
+  /** Natural logarithm of the frame's success probability. */
   readonly logs: Float64Array;
-  /** 1 where it has. */
+  /** 1 if the frame was received without errors. */
   readonly isClear: Uint8Array;
-  /** What became of it: numbers of outcomes, or `NOT_TOLD` where it was not meant for the node. */
+  /** Outcome index, or `NOT_REPORTED` if the frame was not meant for the node. */
   readonly outcomes: Int8Array;
 }
 
-/** Room for so many. */
+/** Allocates the arrays. */
 export function roomForFinished(places: number): Finished {
   return {
     nodes: new Int32Array(places),

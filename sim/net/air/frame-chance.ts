@@ -1,6 +1,4 @@
-/**
- * The draw that decides whether a frame arrives: a function of transmitter, receiver and start time, and of nothing else.
- */
+/** Decides whether frames are received. The draw depends only on transmitter, receiver and start time. */
 
 import { fraction } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
@@ -12,31 +10,30 @@ import type { RadioRows } from "./radio-rows.ts";
 import { longestRow } from "./rows.ts";
 
 const TWO_POW_32 = 4294967296;
-/** Less than one frame in 10⁹ fails from here on: taken as none, which spares the draw. */
+/** An error rate below 10⁻⁹ counts as 0, which saves the draw. */
 const CERTAIN_LOG = -1e-9;
-/** Less than one frame in 10⁹ arrives from here down: taken as none. */
+/** A success rate below 10⁻⁹ counts as 0. */
 export const HOPELESS_LOG = -20.8;
 
-/** e^(−i / {@link STEPS_PER_UNIT}): two neighbours enclose a chance, and all draws outside need no exponential. */
+/** Table of e^(−i / {@link STEPS_PER_UNIT}). Adjacent entries bracket a probability, so most draws need no `exp`. */
 const STEPS_PER_UNIT = 64;
 const POWERS = Float64Array.from({ length: Math.ceil(-HOPELESS_LOG * STEPS_PER_UNIT) + 2 }, (_, i) =>
   exp(-i / STEPS_PER_UNIT),
 );
 
-/** Not drawn. */
 const NONE = -1;
 
 export class FrameChance {
   private readonly layer: SpreadLayer;
   private readonly rows: RadioRows;
   private keys: Keys;
-  /** Places of those whose reception only a draw decides; keys, counters and random words of the draws, four each. */
+  /** Indices of the receptions that need a draw, and four Threefry words for each. */
   private readonly open: Int32Array;
   private readonly words: Int32Array;
-  /** By place in the list of those judged: what was drawn, or {@link NONE}. */
+  /** Each reception's draw, or {@link NOT_DRAWN}. */
   private drawn: Float64Array;
 
-  /** @param keys each node's key of the purpose "frame-error" */
+  /** @param keys each node's key for the "frame-error" RNG stream */
   constructor(layer: SpreadLayer, rows: RadioRows, keys: Keys) {
     this.layer = layer;
     this.rows = rows;
@@ -47,12 +44,11 @@ export class FrameChance {
     this.drawn = new Float64Array(longest);
   }
 
-  /** Draws come from these keys from now on. */
   rekey(keys: Keys): void {
     this.keys = keys;
   }
 
-  /** Whether a transmission that is over has arrived, at each of the places `from` … `to − 1`: written there. */
+  /** Sets `finished.isClear` for the receptions [from, to). */
   judge(transmitter: number, finished: Finished, from: number, to: number): void {
     if (this.drawn.length < to) this.drawn = new Float64Array(to);
     const { logs, isClear } = finished;
@@ -74,8 +70,8 @@ export class FrameChance {
   }
 
   /**
-   * Compares what was drawn for the first `count` places of {@link open} with tabulated chances. Returns for how many that
-   * does not suffice: they are the first ones then.
+   * Decides the first `count` undecided receptions from the table. Moves those that need the exact probability to the front, and returns
+   * their number.
    */
   private decide({ logs, isClear }: Finished, count: number): number {
     const { open, words, drawn } = this;
@@ -93,10 +89,7 @@ export class FrameChance {
     return unsure;
   }
 
-  /**
-   * Whether the same draw would have let the frame arrive that was lost at this place, disturbed by noise alone. To be asked
-   * after {@link judge} has judged it.
-   */
+  /** Whether the same draw would have received a lost frame without interference. Call it after {@link decideAll}. */
   arrivesAlone(transmitter: number, finished: Finished, place: number, frameBytes: number): boolean {
     const { words, open, drawn, rows } = this;
     const ratio = rows.power[finished.links[place]] / rows.noise[finished.nodes[place]];
@@ -110,7 +103,7 @@ export class FrameChance {
     return isBelow(drawn[place], log);
   }
 
-  /** Draws for the receivers at the first `count` places of {@link open}: two words each, four places apart. */
+  /** Draws for the first `count` undecided receptions, into the first two of each four words. */
   private draw(transmitter: number, finished: Finished, count: number): void {
     const { open, words } = this;
     for (let i = 0; i < count; i++) this.pairKeys(transmitter, finished.nodes[open[i]], i * 4);
@@ -124,7 +117,7 @@ export class FrameChance {
     threefryEach(words, count);
   }
 
-  /** Writes what the key of a link is drawn from, as `deriveKeyFrom(transmitter, receiver)` does. */
+  /** Writes the inputs of `deriveKeyFrom(transmitter, receiver)`. */
   private pairKeys(transmitter: number, receiver: number, at: number): void {
     const { words } = this;
     const keys = this.keys.words;
@@ -135,7 +128,7 @@ export class FrameChance {
   }
 }
 
-/** Whether a draw lies below e^log, log ≤ 0. */
+/** Whether a draw is below e^log, for log ≤ 0. */
 function isBelow(draw: number, log: number): boolean {
   const step = (-log * STEPS_PER_UNIT) | 0;
   return draw < POWERS[step + 1] || (draw < POWERS[step] && draw < exp(log));

@@ -1,12 +1,9 @@
 /**
- * Interference at each receiver, and how the frame that it is locked on fares under it.
- *
- * Stretches of constant interference ("chunks") each add their duration · ln(chance of a µs) to the frame's chance. While a
- * frame stands so far above noise and interference that no bit fails, a chunk adds nothing: each receiver therefore has a limit
- * of received power, up to which a change of interference needs no account but of its time.
- *
- * Clear-channel assessments have no events of their own: while one is planned or in course, the peak power at its node is
- * noted as transmissions begin and end there, which is when power changes.
+ * Tracks the interference at each receiver and its effect on the frame being received.
+ * Each period of constant interference ("chunk") adds duration · ln(success probability per µs) to the frame's log probability. At a high
+ * enough SINR a chunk adds nothing, so each receiver has a power limit below which a change of interference only updates the chunk's start
+ * time.
+ * CCAs need no events: while one is pending, the peak power at its node is updated whenever a transmission begins or ends.
  */
 import type { AirOptions } from "./air-contract.ts";
 import type { Finished } from "./finished.ts";
@@ -14,21 +11,21 @@ import type { RadioRows } from "./radio-rows.ts";
 import { LIMIT, LOCK_BITS, NEVER, NO_LIMIT, NOBODY, NUMBER_BITS, WATCHES_FROM } from "./receiver-state.ts";
 
 export abstract class Interference {
-  /** By node: see `receiver-state.ts`. */
+  /** Per-node records; see {@link NUMBER_BITS} and {@link LOCK_BITS}. */
   readonly state: Float64Array;
   readonly locks: Int32Array;
-  /** Received power at each node with an open reception, units: one whose frame can still arrive. */
+  /** Total received power at each node with an open reception (one that can still succeed), in units. */
   readonly received: Float64Array;
-  /** Nodes whose receptions are open, as far as they are kept, and room for those that begin. */
+  /** Nodes with open receptions, if the subclass tracks them, followed by space for new ones. */
   readonly open: Int32Array;
   openCount = 0;
   protected readonly rows: RadioRows;
   protected readonly clock: { readonly nowUs: number };
-  /** Entries of the physical layer's table, and how many there are per unit of the ratio. */
+  /** The PHY's success table, and its entries per unit of SINR. */
   readonly successes: Float64Array;
   readonly steps: number;
 
-  /** @param places how many receptions can be open at once, or begin */
+  /** @param capacity maximum number of open and starting receptions */
   constructor({ rows, clock, layer: { success } }: AirOptions, places: number) {
     const { nodes } = rows;
     this.rows = rows;
@@ -46,27 +43,30 @@ export abstract class Interference {
     }
   }
 
-  /** Received power at a node, units. */
+  /** Total received power at a node, in units. */
   abstract powerAt(node: number): number;
-  /** Power from all but one at the receivers of the first `count` of these links, units: written to `heard`. */
+  /** Writes the power of all other transmitters at the receivers of the first `count` links. */
   abstract hearOthers(transmitter: number, links: Int32Array, count: number, heard: Float64Array): void;
-  /** A transmission begins to arrive, and ends the chunks of those whom it disturbs. */
+  /** Adds a transmission's power, ending the chunks of the receivers that it disturbs. */
   abstract begin(transmitter: number): void;
-  /** A transmission ceases to arrive. @param isCredited whether that ends the chunks of those whom it disturbed */
+  /**
+   * Removes a transmission's power.
+   * @param isCredited whether that ends the chunks of the receivers that it disturbed
+   */
   abstract end(transmitter: number, isCredited: boolean): void;
-  /** After so long, µs, the node looks at the channel. */
+  /** Starts tracking a node's peak power after `afterUs`. */
   abstract watch(node: number, afterUs: number): void;
-  /** The node stops looking. Returns the peak power that it met, in units; 0 where it did not look. */
+  /** Stops tracking and returns the peak power in units; 0 if it was not tracked. */
   abstract unwatch(node: number): number;
-  /** The receptions of {@link open} up to this place are open, those from {@link openCount} on since now. */
+  /** Registers the entries of {@link open} from {@link openCount} up to `count` as newly opened. */
   abstract opened(count: number): void;
-  /** The receptions of these places are over. */
+  /** Unregisters the receptions [from, to). */
   abstract closed(finished: Finished, from: number, to: number): void;
 }
 
 /**
- * What a chunk adds to the logarithm of a frame's chance. The engine inlines it, as it does what is small.
- * @param units received power in it, the frame's own included
+ * Returns a chunk's contribution to the log success probability. Kept small so that V8 inlines it.
+ * @param units total received power, including the frame's own
  */
 export function chunkLog(
   successes: Float64Array,

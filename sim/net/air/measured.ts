@@ -3,14 +3,14 @@ import type { Graph } from "../../../models/topology/topology.ts";
 import type { RadioRows } from "./radio-rows.ts";
 import { buildRows } from "./rows.ts";
 
-/** A network of links with the power that arrives over each. */
+/** A graph with the received power of each link. Nodes that are not neighbours do not interfere. */
 export interface MeasuredField {
   readonly graph: Graph;
-  /** Like the graph's neighbours: the power at which each neighbour receives the vertex, dBm; −∞: not at all. */
+  /** Parallel to the graph's `neighbours`: power received at each neighbour; −∞ for none. */
   readonly receivedDbm: readonly (readonly number[])[];
-  /** That of a receiver, dBm. */
+  /** A receiver's noise floor. */
   noiseDbm(node: number): number;
-  /** The ratio to noise and interference, dB, above which a receiver locks. */
+  /** SINR above which a receiver locks. */
   readonly lockThresholdDb: number;
 }
 

@@ -1,7 +1,10 @@
 /** Pairs of nodes on their way into rows: both directions of a pair are known at once, and stand in two rows. */
 import type { RadioRows } from "./radio-rows.ts";
 
-/** Growing columns of pairs: by the earlier node, then by the later one. A direction without power is no link. */
+/**
+ * Collects node pairs, sorted by lower and then higher node, and distributes their two directions into rows. A direction with zero power is
+ * no link.
+ */
 export class PairColumns {
   private length = 0;
   private later = new Int32Array(1024);
@@ -9,7 +12,7 @@ export class PairColumns {
   private back = new Float32Array(1024);
   /** The pairs of node i end at end[i]. */
   private readonly end: Int32Array;
-  /** Links of each transmitter that its receiver can lock on, and all of them. */
+  /** Per transmitter: number of links that can lock, and of all links. */
   private readonly locking: Int32Array;
   private readonly links: Int32Array;
   private readonly lockUnits: number;
@@ -22,7 +25,7 @@ export class PairColumns {
     this.lockUnits = lockUnits;
   }
 
-  /** A pair, with its received powers at the later node and at the earlier one, units. */
+  /** Adds a pair with the power received at the later and at the earlier node, in units. */
   push(earlier: number, later: number, there: number, back: number): void {
     if (this.length === this.later.length) this.grow();
     const at = this.length++;
@@ -33,15 +36,12 @@ export class PairColumns {
     this.count(later, back);
   }
 
-  /** All pairs of this earlier node are told. */
+  /** Marks the end of a node's pairs. */
   endOf(node: number): void {
     this.end[node] = this.length;
   }
 
-  /**
-   * The rows. A node's earlier partners come before its later ones, since pairs are taken in their order: receivers are
-   * ascending without being sorted.
-   */
+  /** Builds the rows. The order of the pairs makes receivers ascending without sorting. */
   rows(): Pick<RadioRows, "start" | "split" | "receiver" | "power"> {
     const nodes = this.end.length;
     const start = new Int32Array(nodes + 1);

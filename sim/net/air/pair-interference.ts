@@ -1,4 +1,4 @@
-/** Interference where everybody hears everybody: sums of power are made when they are asked for. */
+/** Interference model for fully connected fields, where power sums are computed on demand. */
 import type { AirOptions } from "./air-contract.ts";
 import { HOPELESS_LOG } from "./frame-chance.ts";
 import { chunkLog, Interference } from "./interference.ts";
@@ -6,7 +6,7 @@ import type { PairPowers } from "./pair-powers.ts";
 import { PairWatch } from "./pair-watch.ts";
 import { LIMIT, LOG_SUCCESS, NO_LIMIT, NUMBER_BITS, SINCE, WANTED } from "./receiver-state.ts";
 
-/** Nodes with open receptions are listed, in no order, and with them some that have become hopeless since a lock ended last. */
+/** Keeps an unordered list of open receptions, which may include some that have become hopeless since a lock last ended. */
 export class PairInterference extends Interference {
   private readonly pairs: PairPowers;
   private readonly pairWatch: PairWatch;
@@ -51,7 +51,7 @@ export class PairInterference extends Interference {
     this.openCount = count;
   }
 
-  /** Those whose receptions are no more open leave the list. */
+  /** Removes the receptions that are no longer open. */
   closed(): void {
     const { state, open, openCount } = this;
     let kept = 0;

@@ -1,14 +1,14 @@
 /**
- * Received power where everybody hears everybody, as in fields of up to some thousand nodes: most sums over who is on the
- * air would never be asked for, so they are made when they are, from a table of the powers between all pairs.
+ * Matrix of the received power between all pairs, for fields of up to a few thousand nodes. Sums over active transmitters are computed on
+ * demand, since most are never needed.
  */
 import type { RadioRows } from "./radio-rows.ts";
 
 export class PairPowers {
-  /** Power from each transmitter at each receiver, units, row by row; its own place zero. */
+  /** In units, one row per transmitter; the diagonal is zero. */
   readonly table: Float32Array;
   private readonly nodes: number;
-  /** Who is on the air, in no order. */
+  /** Active transmitters, unordered. */
   private readonly onAir: Int32Array;
   private onAirCount = 0;
 
@@ -21,12 +21,12 @@ export class PairPowers {
         this.table[node * nodes + receiver[edge]] = power[edge];
   }
 
-  /** The powers of rows from which nothing is left out; of others `undefined`. */
+  /** Returns `undefined` unless the rows contain all pairs. */
   static of(rows: RadioRows): PairPowers | undefined {
     return rows.receiver.length === rows.nodes * (rows.nodes - 1) ? new PairPowers(rows) : undefined;
   }
 
-  /** Received power at a node at present, units. */
+  /** Total received power at a node, in units. */
   at(node: number): number {
     const { table, nodes, onAir, onAirCount } = this;
     let sum = 0;
@@ -34,7 +34,7 @@ export class PairPowers {
     return sum;
   }
 
-  /** Power from all but one at the receivers of the first `count` of these links, units: written to `heard`. */
+  /** Writes the power of all other transmitters at the receivers of the first `count` links. */
   hearOthers(
     transmitter: number,
     receiver: RadioRows["receiver"],
@@ -49,12 +49,10 @@ export class PairPowers {
     }
   }
 
-  /** A transmission begins to arrive. */
   add(transmitter: number): void {
     this.onAir[this.onAirCount++] = transmitter;
   }
 
-  /** A transmission ceases to arrive. */
   take(transmitter: number): void {
     let place = 0;
     while (this.onAir[place] !== transmitter) place++;

@@ -1,6 +1,4 @@
-/**
- * Channel assessments where everybody hears everybody: every transmission's begin and end changes power at all of them.
- */
+/** Peak power of pending CCAs. In a fully connected field, every transmission affects all of them. */
 import type { PairPowers } from "./pair-powers.ts";
 
 const NOT_WATCHING = -1;
@@ -9,7 +7,7 @@ export class PairWatch {
   private readonly powers: PairPowers;
   private readonly clock: { readonly nowUs: number };
   private count = 0;
-  /** Nodes that watch, in no order; `place` is a node's place among them. */
+  /** Nodes with a pending CCA, unordered; `place` is each node's index here. */
   private readonly nodes: Int32Array;
   private readonly place: Int32Array;
   private readonly fromUs: Float64Array;
@@ -24,7 +22,7 @@ export class PairWatch {
     this.peakUnits = new Float64Array(nodes);
   }
 
-  /** The node will look at the channel after so long, µs. */
+  /** Starts tracking a node's peak power after `afterUs`. */
   begin(node: number, afterUs: number): void {
     this.fromUs[node] = this.clock.nowUs + afterUs;
     this.peakUnits[node] = 0;
@@ -33,7 +31,7 @@ export class PairWatch {
     this.nodes[this.count++] = node;
   }
 
-  /** The node stops looking. Returns the peak power that it met, in units; 0 where it did not look. */
+  /** Stops tracking and returns the peak power in units; 0 if it was not tracked. */
   end(node: number): number {
     const place = this.place[node];
     if (place === NOT_WATCHING) return 0;
@@ -44,7 +42,7 @@ export class PairWatch {
     return Math.max(this.peakUnits[node], this.powers.at(node));
   }
 
-  /** Notes the power that each watching node meets now: after power was added, before it is taken away. */
+  /** Call it after adding power and before removing it. */
   note(): void {
     const { nodes, fromUs, powers, peakUnits } = this;
     const { nowUs } = this.clock;

@@ -1,45 +1,44 @@
-/** The interface of a radio's physical layer. */
+/** Interface of a radio's physical layer (PHY). */
 import type { SuccessTable } from "./success-table.ts";
 
-/**
- * What a radio's standard, or its chip, fixes on whatever board it is. What it draws in each state belongs to the board.
- * Frames are what medium access hands down, its header and check sequence included.
- */
+/** Properties fixed by the standard or chip; currents belong to the board. Frame lengths include the MAC header and FCS. */
 export interface PhysicalLayer {
-  /** The frequency by which free space weakens its signal, Hz. */
+  /** Carrier frequency, for free-space loss. */
   readonly frequencyHz: number;
   readonly longestFrameBytes: number;
-  /** Time on air of a frame, with all that the physical layer puts before it, µs. */
+  /** Airtime of a frame, including preamble and PHY header. */
   airtimeUs(frameBytes: number): number;
-  /** The chance that a frame arrives which nothing but noise disturbs, at a ratio of signal to noise, dB. */
+  /** Probability of receiving a frame at a given SNR, without interference. */
   chanceInNoise(frameBytes: number, signalToNoiseDb: number): number;
-  /** Ratio to others of its kind at once, dB, above which a receiver follows a frame. */
+  /** Capture threshold: SIR against concurrent frames above which a receiver follows a frame. */
   readonly captureDb: number;
-  /** Thermal noise in its channel, dBm. */
+  /** Thermal noise in the channel bandwidth. */
   readonly thermalNoiseDbm: number;
-  /** The sensitivity, as its data sheets define it, of a receiver that adds no noise of its own, dBm. */
+  /** Sensitivity, by the data sheets' definition, of a receiver with a noise figure of 0 dB. */
   readonly idealSensitivityDbm: number;
 }
 
-/** One to which interference is noise: each part of a frame survives by what disturbs it. The air of `sim/net/air/` serves these. */
+/**
+ * A PHY that treats interference as noise, so that each part of a frame survives according to its SINR. Used by {@link WirelessChannel}.
+ */
 export interface SpreadLayer extends PhysicalLayer {
-  /** The chance that parts of frames arrive whole, by the ratio of signal to interference and noise. */
+  /** Success probability of parts of a frame, by SINR. */
   readonly success: SuccessTable;
 }
 
 type Levels = Pick<PhysicalLayer, "thermalNoiseDbm" | "idealSensitivityDbm">;
 
-/** The noise that a receiver with this sensitivity sees, dBm: thermal noise, and its own. */
+/** Returns the noise floor of a receiver with this sensitivity. */
 export function noiseFloorDbm(layer: Levels, sensitivityDbm: number): number {
   return layer.thermalNoiseDbm + noiseFigureDb(layer, sensitivityDbm);
 }
 
-/** What a receiver with this sensitivity adds to thermal noise, dB. */
+/** Returns the noise figure of a receiver with this sensitivity. */
 export function noiseFigureDb({ idealSensitivityDbm }: Levels, sensitivityDbm: number): number {
   return sensitivityDbm - idealSensitivityDbm;
 }
 
-/** The power above its own noise, dB, of a signal that lies so far above any receiver's sensitivity. */
+/** Converts a level above a receiver's sensitivity to a level above its noise floor. */
 export function aboveNoiseDb(layer: Levels, aboveSensitivityDb: number): number {
   return layer.idealSensitivityDbm - layer.thermalNoiseDbm + aboveSensitivityDb;
 }

@@ -1,42 +1,41 @@
-/** The events that the radio network reports to the world. */
+/** Events that a radio network reports to the world. */
 import type { SendOutcome } from "../../host.ts";
 import type { FrameOutcome } from "../outcome.ts";
 
 /**
- * States of a radio that draw different currents. `sampling` is the sleep of a duty-cycled radio, its periodic channel
- * checks included: on average it listens for `samplingFraction` (`low-power-listening.ts`) of the time. A turn-round counts as
- * listening.
+ * Radio states with distinct currents. `sampling` is duty-cycled sleep including its periodic channel checks, listening for
+ * `samplingFraction` of the time on average (`low-power-listening.ts`). Turnaround counts as listening.
  */
 export type RadioState = "off" | "sampling" | "listen" | "transmit";
 
-/** Reactions. Only `deliver` and `sendEnded` may call the medium; the others record. */
+/** Callbacks of a radio network. Only `deliver` and `sendEnded` may call back into the medium. */
 export interface RadioListener {
-  /** A frame has arrived at whom it was for. The bytes are shared and must not be changed. */
+  /** A frame reached an intended receiver. The bytes are shared and must not be modified. */
   deliver(receiver: number, frame: Uint8Array, from: number): void;
-  /** What became of a frame given to {@link RadioNetwork.send}. May be called from within `send` (`dropped`). */
+  /** Outcome of {@link RadioNetwork.send}. May be called from within `send` (`dropped`). */
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
   /**
-   * The radio changes its state at the present instant.
-   * @param hasWoken whether waking it has been paid for: in what it draws as it samples
+   * The radio changes state now.
+   * @param hasWoken whether the wake-up is already included in the sampling current
    */
   radioState(node: number, state: RadioState, hasWoken?: boolean): void;
-  /** Time to add to (or, negative, to take from) what a node's radio spent in a state, on top of the states told. */
+  /** Adjusts the time that a radio spent in a state; `durationUs` may be negative. */
   book(node: number, state: Exclude<RadioState, "off">, durationUs: number): void;
   /**
-   * A transmission begins at the present instant: its first (and mostly only) copy.
-   * @param to the addressee, or −1 for all
-   * @param frame the payload; empty for an acknowledgement or a poll
+   * A transmission, or the first copy of a train, begins now.
+   * @param to the destination, or −1 for a broadcast
+   * @param frame the payload; empty for an ACK or a poll
    */
   frameOnAir(node: number, airtimeUs: number, onAirBytes: number, to: number, frame: Uint8Array): void;
-  /** A train that has lasted so long, µs, is over: so many copies went out after the first. */
+  /** A train has ended after `lastedUs`, with `copies` repetitions after the first. */
   copiesOnAir?(node: number, lastedUs: number, copies: number, airtimeUs: number): void;
-  /** See {@link CarrierListener.isNearEnd}. */
+  /** See {@link LinkLayerListener.isNearEnd}. */
   isNearEnd?(node: number): boolean;
   /**
-   * What became of a transmission at a receiver that it was for (for all: every receiver that, alone, would more likely get
-   * it than not, and whoever got it all the same); or, where it never got an answer or the channel, at its own sender.
+   * Outcome at an intended receiver, or at the sender if it got no ACK or no channel access. For a broadcast, intended receivers are those
+   * with at least a 50 % success rate without interference, and any other that received it.
    */
   outcomeAt(receiver: number, transmitter: number, outcome: FrameOutcome): void;
-  /** The same at the first `count` of these receivers; outcomes are numbers. Reads the lists, and keeps neither. */
+  /** Bulk `outcomeAt` for the first `count` receivers, with numeric outcomes. The arrays must not be retained. */
   outcomesAt(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void;
 }

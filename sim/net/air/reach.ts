@@ -1,19 +1,18 @@
-/** How loud a frame must be, against noise alone, to arrive with a given probability. */
+/** Received power that a frame needs, without interference, for a given success probability. */
 
 import { exp } from "../../base/maths.ts";
 import { HOPELESS_LOG } from "./frame-chance.ts";
 import type { SpreadLayer } from "./physical-layer.ts";
 import { NOISE_UNITS } from "./rows.ts";
 
-/** A receiver that would get a frame more often than not is within its reach. */
+/** Success probability from which a receiver counts as in range. */
 const WITHIN_REACH = 0.5;
 
-/** As in `frame-chance.ts`: what arrives less than once in 10⁹ does not arrive. */
 const HOPELESS = exp(HOPELESS_LOG);
 
 export class Reach {
   private readonly layer: SpreadLayer;
-  /** By length; NaN where nobody has asked yet. */
+  /** Caches by frame length; NaN until computed. */
   private readonly reaches: Float64Array;
   private readonly hopes: Float64Array;
 
@@ -23,12 +22,12 @@ export class Reach {
     this.hopes = this.reaches.slice();
   }
 
-  /** The power, in units, from which a receiver is within reach of a frame of this length. */
+  /** The power from which a receiver is in range for this frame length. */
   withinUnits(frameBytes: number): number {
     return this.unitsForSuccess(WITHIN_REACH, frameBytes, this.reaches);
   }
 
-  /** The power, in units, below which a frame of this length does not arrive even where nothing disturbs it. */
+  /** The power below which a frame of this length is lost even without interference. */
   hopelessUnits(frameBytes: number): number {
     return this.unitsForSuccess(HOPELESS, frameBytes, this.hopes);
   }

@@ -1,6 +1,6 @@
 /**
- * Which receiver is locked on which frame. All receivers of a frame are handled in one loop without calls, which the
- * engine compiles to several times as fast a code as a call for each of them.
+ * Tracks which receiver is locked on which frame. A frame's receivers are handled in one loop without calls, which V8 runs several times
+ * faster than a call per receiver.
  */
 
 import { fromDecibel } from "../../base/maths.ts";
@@ -33,20 +33,20 @@ export class Receptions {
   private readonly rows: RadioRows;
   private readonly clock: { readonly nowUs: number };
   private readonly reach: Reach;
-  /** How long each node was locked on frames, the present lock not included, µs. */
+  /** Excludes the current lock. */
   private readonly total: Float64Array;
-  /** Of a frame to noise and interference, above which a receiver locks. */
+  /** Linear SINR above which a receiver locks. */
   private readonly lockRatio: number;
-  /** One over the ratio from which on nothing fails. */
+  /** Inverse of the SINR above which there are no errors. */
   private readonly perCertain: number;
-  /** Links over which receivers may lock on the frame that begins, and the interference at each, units. */
+  /** Links whose receivers may lock on the starting frame, and the interference at each. */
   private readonly found: Int32Array;
   private readonly heard: Float64Array;
-  /** Links over which it is lost in interference. */
+  /** Links whose SINR is below the lock threshold. */
   private readonly drowned: Int32Array;
-  /** Until when any radio that has transmitted cannot hear, µs. */
-  private deafUntilUs = 0.5; // a fraction at first, so that the engine lays it out as a double for good
-  /** Who can lock on a transmitter's frames that nothing disturbs, made when first asked for. */
+  /** Latest end of any radio's TX-to-RX turnaround. */
+  private deafUntilUs = 0.5; // fractional, so that V8 stores the field as a double from the start
+  /** By transmitter: the receivers that can lock without interference; computed lazily. */
   private readonly audible: (Int32Array | undefined)[];
   private readonly airtimeUs: (frameBytes: number) => number;
 
@@ -72,36 +72,36 @@ export class Receptions {
     return this.interference.locks[node << LOCK_BITS];
   }
 
-  /** The link over which the last lock came. */
+  /** The link of a node's last lock. */
   linkOf(node: number): number {
     return this.interference.locks[(node << LOCK_BITS) | LINK];
   }
 
-  /** Whether a radio that has transmitted cannot hear yet. */
+  /** Whether a radio is still in TX-to-RX turnaround. */
   isDeaf(node: number): boolean {
     return this.interference.state[(node << NUMBER_BITS) | DEAF_UNTIL] > this.clock.nowUs;
   }
 
-  /** The same of any radio. */
+  /** Whether any radio is. */
   isAnyDeaf(): boolean {
     return this.deafUntilUs > this.clock.nowUs;
   }
 
-  /** For so long, µs, it will not. */
+  /** Starts a radio's turnaround. */
   deafen(node: number, durationUs: number): void {
     const untilUs = this.clock.nowUs + durationUs;
     this.interference.state[(node << NUMBER_BITS) | DEAF_UNTIL] = untilUs;
     this.deafUntilUs = Math.max(this.deafUntilUs, untilUs);
   }
 
-  /** Total time that a node was locked on frames, the present lock not included, µs. */
+  /** Total time that a node was locked on frames, excluding the current lock. */
   lockedUs(node: number): number {
     return this.total[node];
   }
 
   /**
-   * All who listen, are idle and hear a frame that begins now well enough lock on it. Lists in `passed` the other links over
-   * which it is meant: to its destination, or to all within reach. Returns how many those are.
+   * Locks all idle listeners with sufficient SINR on a starting frame. Writes the links of the intended receivers that miss it to
+   * `missedLinks`, and returns their number.
    */
   lockAll(transmitter: number, frameBytes: number, destination: number, passed: Int32Array): number {
     const { mode, found, drowned } = this;
@@ -127,7 +127,7 @@ export class Receptions {
     return missing;
   }
 
-  /** The same for one receiver. Returns whether it locks. */
+  /** Like `lockAll` for one receiver. Returns whether it locks. */
   lockOne(transmitter: number, frameBytes: number, link: number): boolean {
     const node = this.rows.receiver[link];
     if (this.mode[node] !== MODE.listening || this.isDeaf(node)) return false;
@@ -137,9 +137,8 @@ export class Receptions {
   }
 
   /**
-   * Of the receivers of the first `count` links found, those lock at whom the frame stands above noise and interference; the
-   * other links are listed in {@link drowned}. Returns how many lock. A node that overhears a frame for another is busy with it, but
-   * nobody asks whether it has arrived there.
+   * Locks the receivers of the first `count` candidate links if the SINR suffices, lists the rest in {@link jammedLinks}, and returns the
+   * number locked. A node that overhears a unicast frame is busy, but its reception is not evaluated.
    */
   private lock(transmitter: number, frameBytes: number, destination: number, count: number): number {
     const { interference, mode, found, heard, drowned, lockRatio, perCertain } = this;
@@ -166,7 +165,7 @@ export class Receptions {
       state[at | SINCE] = nowUs;
       state[at | WANTED] = wanted;
       state[at | LOG_SUCCESS] = canArrive ? 0 : IMPOSSIBLE;
-      // Where wanted / (noise + power − wanted) = certainRatio; exact, since powers have 24 significant bits.
+      // Solves signal / (noise + power − signal) = certainRatio; exact, since powers have 24 significant bits.
       state[at | LIMIT] = canArrive ? wanted + wanted * perCertain - noiseUnits : NO_LIMIT;
       received[node] = othersUnits + wanted;
       open[end] = node;
@@ -179,7 +178,7 @@ export class Receptions {
     return count - lost;
   }
 
-  /** Natural logarithm of the chance that a frame arrives whole over a link where nothing disturbs it. */
+  /** Log success probability of a frame over a link, without interference. */
   logAlone(link: number, frameBytes: number): number {
     const { successes, steps } = this.interference;
     const wanted = this.rows.power[link];
@@ -189,7 +188,7 @@ export class Receptions {
     return chunkLog(successes, steps, wanted, noise, wanted, this.airtimeUs(frameBytes));
   }
 
-  /** All who listen were locked on a transmission that lasted so long, µs, and that nothing disturbed. */
+  /** Adds an interference-free transmission's duration to all listeners in range. */
   keepBusy(transmitter: number, durationUs: number): void {
     const { mode, total } = this;
     const audible = this.audible[transmitter] ?? this.audibleFrom(transmitter);
@@ -212,7 +211,7 @@ export class Receptions {
     return audible;
   }
 
-  /** Lists, from `base` on, those who are locked on a transmission, and their links. Returns the end of the list. */
+  /** Lists the receivers locked on a transmission, with their links, from index `base`. Returns the end index. */
   findLocked(transmitter: number, { nodes, links }: Finished, base: number): number {
     const { locks } = this.interference;
     const { receiver, start, split } = this.rows;
@@ -229,8 +228,8 @@ export class Receptions {
   }
 
   /**
-   * The locks of the nodes listed on a transmission end, and with them the chunks in course: they listen.
-   * Since when they were locked, and the chances that the frame has arrived whole, are written beside the nodes.
+   * Ends the listed receivers' locks and current chunks, and returns them to listening. Writes each lock's start time and log success
+   * probability to `finished`.
    */
   release(transmitter: number, finished: Finished, from: number, to: number): void {
     const { nodes, sinceUs, logs } = finished;

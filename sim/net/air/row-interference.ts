@@ -1,4 +1,4 @@
-/** Interference in wide fields: each node's received power is kept, and changed by the transmitters that it hears. */
+/** Interference model for large fields: each node's total received power is updated incrementally by the transmitters in range. */
 import type { AirOptions } from "./air-contract.ts";
 import type { Finished } from "./finished.ts";
 import { HOPELESS_LOG } from "./frame-chance.ts";
@@ -17,18 +17,17 @@ import {
 } from "./receiver-state.ts";
 
 const ALWAYS = Number.NEGATIVE_INFINITY;
-/** Takes at least what rounding to single precision adds. */
+/** Keeps a time from increasing when it is rounded to float32. */
 const SINGLE_BELOW = 1 - 1 / 8_388_608;
 
-/** `received` holds the power at every node; `open` lists only those whose receptions begin. */
+/** `received` holds the power at every node; `open` lists only receptions that are starting. */
 export class RowInterference extends Interference {
   /**
-   * From when on a change of a node's received power is more than a new sum, µs: always with an open reception, from a little
-   * before it looks at the channel, or never. Most are never: with this and the sums alone, side by side by node, a walk over
-   * many receivers needs a sixth of the memory that it needs with everything else of a node beside them.
+   * By node: the time from which a power change needs more than a new sum. That is always with an open reception, from just before a CCA,
+   * and otherwise never. Most nodes are "never", so a separate array cuts the memory touched per pass to a sixth.
    */
   private readonly heedsFromUs: Float32Array;
-  /** Links to receivers at whom a change is more than a new sum. */
+  /** Links to the receivers that need more than a new sum. */
   private readonly heeding: Int32Array;
 
   constructor(options: AirOptions) {
@@ -84,7 +83,6 @@ export class RowInterference extends Interference {
       heedsFromUs[nodes[i]] = state[(nodes[i] << NUMBER_BITS) | WATCHES_FROM] * SINGLE_BELOW;
   }
 
-  /** What a change of its received power is for a node has changed. */
   private heed(node: number): void {
     const at = node << NUMBER_BITS;
     const isOpen = this.state[at | LIMIT] !== NO_LIMIT;
@@ -126,7 +124,7 @@ export class RowInterference extends Interference {
     }
   }
 
-  /** Adds a transmission's power to its receivers' sums, or takes it away; lists for whom that is more. Returns how many. */
+  /** Adds or subtracts a transmission's power. Lists the receivers that need further updates and returns their number. */
   private add(transmitter: number, sign: 1 | -1): number {
     const { received, heedsFromUs, heeding } = this;
     const { receiver, power, start } = this.rows;
@@ -141,14 +139,13 @@ export class RowInterference extends Interference {
     return count;
   }
 
-  /** The frame that this node is locked on can no more arrive. */
   private giveUp(node: number): void {
     this.state[(node << NUMBER_BITS) | LIMIT] = NO_LIMIT;
     this.heed(node);
   }
 }
 
-/** The most receivers that one transmission reaches, and one more: itself may be receiving. */
+/** The most receivers of one transmission, plus one for the transmitter itself. */
 function mostDisturbed({ nodes, start }: RadioRows): number {
   let most = 0;
   for (let node = 0; node < nodes; node++) most = Math.max(most, start[node + 1] - start[node]);

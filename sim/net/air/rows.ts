@@ -1,40 +1,38 @@
 /**
- * Received powers of all links in compressed rows, one row for each transmitter.
- *
- * Powers are whole numbers of a unit of 2⁻²⁴ of the receiver's own noise, so that sums of them held in doubles are exact:
- * interference adds and subtracts without drift and in any order. A row's first part holds the receivers that can lock on
- * the transmitter; the rest can only be disturbed by it.
+ * Received power of all radio links, in compressed sparse rows with one row per transmitter.
+ * Powers are integers in units of 2⁻²⁴ of the receiver's noise, so sums in doubles are exact: interference adds and subtracts in any order
+ * without drift. A row lists first the receivers that can lock on the transmitter, then those that only suffer interference.
  */
 
 import { fromDecibel, toDecibel } from "../../base/maths.ts";
 import { PairColumns } from "./pair-columns.ts";
 import type { RadioRows } from "./radio-rows.ts";
 
-/** Units of power in a receiver's own noise. */
+/** A receiver's noise floor in power units. */
 export const NOISE_UNITS = 16777216;
 /**
- * The largest power of one link, 2⁴⁷ units (69 dB above noise): 63 such signals at once still sum exactly, below 2⁵³.
- * A neighbour within a metre or two may be louder; nothing in the error model distinguishes more.
+ * Cap of 2⁴⁷ units (69 dB above noise), so that 63 such signals still sum exactly below 2⁵³. A neighbour within a metre or two may exceed
+ * it, which makes no difference to the error model.
  */
 const LARGEST_UNITS = 140737488355328;
 
-/** Takes a pair under construction: mean received power at the other node, and back at the first, dBm; −∞: no link. */
+/** Adds a pair: mean power received at the other node and at this one; −∞ for no link. */
 export type AddPair = (other: number, thereDbm: number, backDbm: number) => void;
 
-/** What rows are made of. */
+/** Input of {@link buildRows}. */
 export interface RowSource {
   readonly nodes: number;
-  /** Tells of each pair of this node with a later one, later ones ascending. Nodes are asked in their order, once each. */
+  /** Enumerates a node's pairs with higher nodes, ascending. Called once per node, in order. */
   pairsOf(node: number, add: AddPair): void;
-  /** Each receiver's noise, dBm. */
+  /** Each receiver's noise floor. */
   readonly noiseDbm: (receiver: number) => number;
-  /** The ratio to noise, dB, above which a receiver may lock. */
+  /** SNR above which a receiver can lock. */
   readonly lockThresholdDb: number;
-  /** Mean power that reaches a receiver from transmitters left out of the rows, mW; asked when all pairs are told. */
+  /** Mean power at a receiver from omitted transmitters. Called after all pairs are enumerated. */
   readonly farFieldMw?: (receiver: number) => number;
 }
 
-/** Builds the rows, receivers ascending in each part. Links weaker than half a unit (−72 dB to noise) vanish. */
+/** Builds the rows, with receivers ascending in each part. Links below half a unit (72 dB below noise) are dropped. */
 export function buildRows(source: RowSource): RadioRows {
   const { nodes } = source;
   const noiseDbm = Float64Array.from({ length: nodes }, (_, node) => source.noiseDbm(node));
@@ -57,7 +55,7 @@ export function buildRows(source: RowSource): RadioRows {
   return { nodes, noise, noiseDbm, ...columns.rows() };
 }
 
-/** A power relative to noise, dB, as the nearest whole number of units that a single-precision number can hold. */
+/** Converts an SNR in dB to the nearest integer number of units that a float32 can hold. */
 export function unitsOf(aboveNoiseDb: number): number {
   return Math.fround(Math.min(LARGEST_UNITS, Math.round(fromDecibel(aboveNoiseDb) * NOISE_UNITS)));
 }
@@ -67,7 +65,7 @@ export function receivedDbm(rows: RadioRows, edge: number): number {
   return rows.noiseDbm[rows.receiver[edge]] + toDecibel(rows.power[edge] / NOISE_UNITS);
 }
 
-/** Who can hear whom, as a medium tells it. */
+/** Implements a medium's receiver queries on the rows. */
 export function hearersIn(rows: RadioRows) {
   const { start, split, receiver } = rows;
   return {
@@ -79,10 +77,7 @@ export function hearersIn(rows: RadioRows) {
   };
 }
 
-/**
- * Received power as receivers report it: in whole dBm (nRF52840 Product Specification, RADIO: RSSI in steps of 1 dB). It ends
- * where powers do, 69 dB above noise.
- */
+/** Returns the RSSI in whole dBm (nRF52840 Product Specification, RADIO: 1 dB steps). Like all powers, it saturates 69 dB above noise. */
 export function reportedDbm(rows: RadioRows, edge: number): number {
   return Math.round(receivedDbm(rows, edge));
 }
@@ -92,7 +87,7 @@ export function edgeOf(rows: RadioRows, transmitter: number, receiver: number): 
   return edgeAmong(rows, receiver, rows.start[transmitter], rows.split[transmitter]);
 }
 
-/** The link to a receiver among the links [from, to) of one part of a row, or −1. */
+/** Binary search for a receiver among the links [from, to) of one part of a row; −1 if absent. */
 export function edgeAmong(rows: RadioRows, receiver: number, from: number, to: number): number {
   let low = from;
   let high = to;
@@ -104,7 +99,7 @@ export function edgeAmong(rows: RadioRows, receiver: number, from: number, to: n
   return low < to && rows.receiver[low] === receiver ? low : -1;
 }
 
-/** The most receivers that can lock on one transmitter. */
+/** Returns the maximum number of receivers that can lock on one transmitter. */
 export function longestRow({ start, split }: RadioRows): number {
   return split.reduce((most, end, node) => Math.max(most, end - start[node]), 0);
 }

@@ -1,17 +1,16 @@
 /**
- * The chance that a frame arrives whole, tabulated over the linear ratio of signal to interference and noise, for the inner
- * loop of a medium. A frame's parts multiply: each adds its duration · the entry of its ratio to the logarithm of the
- * frame's chance.
+ * Lookup table of frame success probability by linear SINR, for the channel's inner loop. Each part of a frame adds its duration times the
+ * entry for its SINR to the log probability.
  */
 import { exp } from "../../base/maths.ts";
 
-/** The functions and limits that a table is built from. */
+/** The error model that a table is built from. */
 export interface SuccessCurve {
-  /** Natural logarithm of the chance that what is sent in one µs arrives whole, at a linear ratio ≥ 0. */
+  /** Natural logarithm of the success probability per µs, at a linear SINR ≥ 0. */
   logPerUs(ratio: number): number;
-  /** From this linear ratio on nothing fails. */
+  /** Linear SINR from which there are no errors. */
   readonly certainRatio: number;
-  /** Entries per unit of the linear ratio; linear in between. */
+  /** Entries per unit of linear SINR, interpolated linearly. */
   readonly stepsPerUnit: number;
 }
 
@@ -19,8 +18,8 @@ export class SuccessTable {
   readonly certainRatio: number;
   readonly stepsPerUnit: number;
   /**
-   * The curve at ratio i / {@link stepsPerUnit}, and one entry more for the last step's end. NaN where nobody has asked yet:
-   * all of them take a third of the time in which a command without a radio starts.
+   * The curve at i / {@link stepsPerUnit}, plus one final entry. NaN until needed, since filling it would take a third of the start-up time
+   * of a command without a radio.
    */
   readonly entries: Float64Array;
   private readonly curve: SuccessCurve;
@@ -32,13 +31,13 @@ export class SuccessTable {
     this.entries = new Float64Array(Math.ceil(curve.certainRatio * curve.stepsPerUnit) + 2).fill(Number.NaN);
   }
 
-  /** All entries, for those who read them themselves. */
+  /** Fills the table and returns it for direct access. */
   complete(): Float64Array {
     for (let step = 0; step < this.entries.length; step++) this.entryOf(step);
     return this.entries;
   }
 
-  /** Natural logarithm of the chance that what is sent in one µs arrives whole, at a linear ratio ≥ 0. */
+  /** Natural logarithm of the success probability per µs, at a linear SINR ≥ 0. */
   logPerUs(ratio: number): number {
     if (ratio >= this.certainRatio) return 0;
     const position = ratio * this.stepsPerUnit;
@@ -47,10 +46,7 @@ export class SuccessTable {
     return left + (this.entryOf(step + 1) - left) * (position - step);
   }
 
-  /**
-   * The linear ratio at which a frame that lasts so long, µs, arrives whole with the given probability, by bisection to 10⁻⁹
-   * of the table's range.
-   */
+  /** The linear SINR at which a frame of this duration succeeds with `probability`, by bisection to 10⁻⁹ of the table's range. */
   ratioFor(durationUs: number, probability: number): number {
     let low = 0;
     let high = this.certainRatio;

@@ -1,6 +1,4 @@
-/**
- * Frames that nothing disturbs: what becomes of them is certain as they begin, so that they need not be followed at each receiver.
- */
+/** Fast path for frames without interference: their outcome is known at the start, so receivers need no tracking. */
 import { numberOf } from "../outcome.ts";
 import { type AirOptions, MODE } from "./air-contract.ts";
 import { type Finished, roomForFinished } from "./finished.ts";
@@ -12,14 +10,14 @@ import { edgeOf } from "./rows.ts";
 const RECEIVED = numberOf("received");
 
 export class Undisturbed {
-  /** Whose frame is on the air, or {@link NOBODY}. */
+  /** Sender of the frame on air, or {@link NOBODY}. */
   transmitter = NOBODY;
   private readonly options: AirOptions;
   private readonly chance: FrameChance;
   private readonly receptions: Receptions;
-  /** The link over which each node has sent last, or −1: most have one neighbour whom they send to. */
+  /** Each node's last used link, or −1; most nodes always send to the same neighbour. */
   private readonly links: Int32Array;
-  /** The only reception that listeners hear about. */
+  /** The single reception that is reported. */
   private readonly finished = roomForFinished(1);
 
   constructor(options: AirOptions, chance: FrameChance, receptions: Receptions) {
@@ -29,14 +27,14 @@ export class Undisturbed {
     this.links = new Int32Array(options.rows.nodes).fill(-1);
   }
 
-  /** Whether a frame that begins now reaches its addressee, where nothing else is on the air and nothing else happens until it ends. */
+  /** Whether a frame starting now reaches its destination, assuming no other event until it ends. */
   reaches(transmitter: number, destination: number, frameBytes: number): boolean {
     const { receptions } = this;
     const isHeard = receptions.mode[destination] === MODE.listening && !receptions.isAnyDeaf();
     return isHeard && this.willArrive(transmitter, destination, 0, frameBytes);
   }
 
-  /** Whether a frame that begins in so long, µs, will arrive: what is drawn for it is known beforehand. */
+  /** Whether a frame starting after `afterUs` will be received; its draw is known in advance. */
   willArrive(transmitter: number, receiver: number, afterUs: number, frameBytes: number): boolean {
     const { finished, chance, receptions } = this;
     const { clock, isTaken } = this.options;
@@ -59,12 +57,12 @@ export class Undisturbed {
     return links[transmitter];
   }
 
-  /** A frame is over that has lasted so long, µs: it kept all busy who listen. */
+  /** Adds an ended frame's duration to all listeners in range. */
   keepBusy(transmitter: number, durationUs: number): void {
     this.receptions.keepBusy(transmitter, durationUs);
   }
 
-  /** The frame on the air is over, and has lasted so long, µs. Returns its one reception. */
+  /** Ends the frame on air and returns its reception. */
   end(destination: number, durationUs: number): Finished {
     const { finished } = this;
     this.keepBusy(this.transmitter, durationUs);

@@ -1,27 +1,26 @@
 /**
- * Those whom one node could choose as its parent, and whom it chooses: least expected transmissions, with a hysteresis (RFC 6719).
- * Numbers are those of Contiki-NG (os/net/routing/rpl-lite/rpl-mrhof.c, os/net/link-stats.c), ranks and link costs in 1/128 of an
- * expected transmission.
+ * A node's candidate parents and parent selection by MRHOF: minimum ETX with hysteresis (RFC 6719).
+ * Constants follow Contiki-NG (os/net/routing/rpl-lite/rpl-mrhof.c, os/net/link-stats.c). Ranks and link costs are in 1/128 ETX.
  */
 
-/** One expected transmission; the rank of a gateway. */
+/** An ETX of 1; also the rank of a gateway. */
 export const ONE_TRANSMISSION = 128;
-/** The rank of a node that leads nowhere. */
+/** The rank of a node without a route. */
 export const INFINITE_RANK = 0xffff;
-/** Costlier links, and ways, are not used. */
+/** Costlier links and paths are not used. */
 const LINK_COST_MAX = 4 * ONE_TRANSMISSION;
 const WAY_COST_MAX = 32_768;
-/** A node's rank never exceeds the lowest that it has had by more (RPL_MAX_RANKINC): else nodes cut off lead each other on for long. */
+/** RPL_MAX_RANKINC: limit on a node's rank above its lowest so far, which bounds count-to-infinity. */
 const RANK_INCREASE_MAX = 8 * ONE_TRANSMISSION;
-/** Another parent is chosen at once where it saves so much, or else once it has been better for so long. */
+/** A new parent is chosen at once if it is better by this much, or else after being better for this long. */
 const HYSTERESIS = 192;
 const HYSTERESIS_US = 600_000_000;
-/** A frame that is given up counts as eight transmissions (CSMA_CONF_MAX_FRAME_RETRIES) and a penalty of twelve. */
+/** A failed frame counts as eight transmissions (CSMA_CONF_MAX_FRAME_RETRIES) plus a penalty of twelve. */
 const LOST_TRANSMISSIONS = 8;
 const LOST_COST = (LOST_TRANSMISSIONS + 12) * ONE_TRANSMISSION;
-/** The weight of the latest frame in a link's cost, %: where enough is known of it, and where not. */
+/** Weight of the latest frame in a link's cost, for fresh and stale statistics. */
 const LATEST = { fresh: 10, stale: 25 };
-/** Enough is known after four transmissions, of which half are forgotten every 15 minutes, and the last in the latest 10. */
+/** Statistics are fresh with a count of four transmissions (halved every 15 minutes), the last within 10 minutes. */
 const FRESH = 4;
 const FRESH_MAX = 16;
 const HALF_LIFE_US = 900_000_000;
@@ -30,19 +29,22 @@ const FRESH_US = 600_000_000;
 interface Candidate {
   rank: number;
   linkCost: number;
-  /** When a frame to it ended last, µs, and how many transmissions were remembered then. */
+  /** End time of the last frame to it, and the freshness count then. */
   usedUs: number;
   transmissions: number;
-  /** Since when it has been better than the parent, µs; `Infinity`: it is not. */
+  /** Since when it has been better than the parent; `Infinity` if it is not. */
   betterSinceUs: number;
 }
 
 export class Candidates {
   private readonly all = new Map<number, Candidate>();
-  /** The lowest rank that the node has had since it knew nobody. */
+  /** The node's lowest rank since the table was last cleared. */
   private lowestRank = INFINITE_RANK;
 
-  /** A neighbour has told its rank. @param linkCost what the link to it costs on average: said of one that is new */
+  /**
+   * Records a neighbour's advertised rank.
+   * @param linkCost initial link cost, used for a new neighbour
+   */
   heard(neighbour: number, rank: number, linkCost: number): void {
     const known = this.all.get(neighbour);
     if (known !== undefined) known.rank = rank;
@@ -52,7 +54,7 @@ export class Candidates {
     }
   }
 
-  /** A frame to a neighbour was acknowledged, or given up. Returns whether that changes what the link costs. */
+  /** Updates a link's cost after an acknowledged or failed frame. Returns whether it changed. */
   frameEnded(neighbour: number, isAcknowledged: boolean, nowUs: number): boolean {
     const known = this.all.get(neighbour);
     if (known === undefined) return false;
@@ -66,22 +68,18 @@ export class Candidates {
     return known.linkCost !== before;
   }
 
-  /** What the node knows of its neighbours is out of date. */
   forget(): void {
     this.all.clear();
     this.lowestRank = INFINITE_RANK;
   }
 
-  /** The rank of the node with this parent. */
+  /** The node's rank with this parent. */
   rankThrough(parent: number): number {
     const known = this.all.get(parent);
     return known === undefined ? INFINITE_RANK : this.costOf(known);
   }
 
-  /**
-   * Whose link is to be tested: the parent's, or else, of those of whom too little is known, that of the best, or of the one that
-   * was used longest ago; `undefined`: enough is known of all.
-   */
+  /** Chooses a stale link to probe: the parent's, otherwise the best or the least recently used. `undefined` if all are fresh. */
   leastKnown(parent: number | undefined, nowUs: number, isForBest: boolean): number | undefined {
     const stale = [...this.all].filter(([, candidate]) => !isFresh(candidate, nowUs));
     const worthOf = ([neighbour, { rank, linkCost, usedUs }]: (typeof stale)[number]) =>
@@ -92,8 +90,8 @@ export class Candidates {
   }
 
   /**
-   * The parent from now on: the one before, unless another is better by enough; `undefined` where nobody leads to a gateway.
-   * @param isBehind whether a neighbour's own way leads through the node
+   * Keeps the current parent unless another is sufficiently better; `undefined` if no candidate has a route.
+   * @param isDescendant whether a neighbour's route leads through this node
    */
   choose(parent: number | undefined, nowUs: number, isBehind: (neighbour: number) => boolean): number | undefined {
     const before = parent === undefined ? INFINITE_RANK : this.rankThrough(parent);
@@ -119,7 +117,7 @@ export class Candidates {
   }
 }
 
-/** How many of the transmissions to a neighbour are remembered. */
+/** A neighbour's transmission count after decay. */
 function remembered({ usedUs, transmissions }: Candidate, nowUs: number): number {
   const halvings = Math.floor(nowUs / HALF_LIFE_US) - Math.floor(usedUs / HALF_LIFE_US);
   return transmissions >> Math.min(halvings, FRESH_MAX);

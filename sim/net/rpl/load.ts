@@ -4,7 +4,7 @@ import { COMPRESSED_BYTES } from "../sixlowpan/iphc.ts";
 import { informationOf } from "./messages.ts";
 import { PROBE } from "./rpl.ts";
 
-/** The share of time for which each node is on the air for its tests of links alone, at the slowest data rate in use. */
+/** Returns the fraction of time that each node spends sending link probes, at the slowest data rate in use. */
 export function probingShare({ headerBytes, airtimeUs }: SlowRadio): number {
   const frameBytes = headerBytes + COMPRESSED_BYTES.udp + informationOf(0).length;
   return (2 * airtimeUs(frameBytes)) / (PROBE.fromUs + PROBE.toUs);

@@ -1,12 +1,9 @@
 /**
- * Nodes that find their way to a gateway again, as RPL does it (RFC 6550), with the times of Contiki-NG (os/net/routing/rpl-lite).
- *
- * Each node tells its neighbours its rank now and then, and tests the link to its parent where it has not been used for long. Where
- * frames to the parent are lost it chooses another (`candidates.ts`) and tells the gateway; where there is none it tells so those
- * behind it, and asks around until somebody leads to a gateway again.
- *
- * At the beginning routes are known, and a gateway knows each new one at once, whether or not it hears of it. A node knows whose
- * way leads through itself. Leaves whose radio sleeps have ways of their own (`sleepers.ts`).
+ * RPL routing (RFC 6550), with the timers of Contiki-NG (os/net/routing/rpl-lite).
+ * Nodes advertise their rank in DIOs and probe links that have gone stale. When frames to the parent are lost, a node chooses another
+ * (`candidates.ts`) and sends a DAO. Without any parent, it advertises infinite rank and sends DIS messages until it finds one.
+ * Simplifications: initial routes are precomputed, a gateway has each new route at once even if the DAO is lost, and nodes have exact
+ * knowledge of their descendants. Sleepy leaves are handled in `sleepers.ts`.
  */
 import { uniform } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
@@ -21,69 +18,64 @@ import { informationOf, isOfRpl, messageOf, packetOf, RPL, rankIn } from "./mess
 import { Sleepers } from "./sleepers.ts";
 import { Trickle } from "./trickle.ts";
 
-/** Nodes advertise a rank soon that has changed by more than this (RPL_SIGNIFICANT_CHANGE_THRESHOLD). */
+/** A larger change of rank resets the Trickle timer (RPL_SIGNIFICANT_CHANGE_THRESHOLD). */
 const SIGNIFICANT_CHANGE = 4 * ONE_TRANSMISSION;
-/** What a node does after a time between these, µs: RPL_DIS_INTERVAL, RPL_DAO_DELAY and RPL_PROBING_INTERVAL, each ± a half. */
+/** Timers with uniform delays: RPL_DIS_INTERVAL, RPL_DAO_DELAY and RPL_PROBING_INTERVAL, each ± 50 %. */
 const ASK = { name: "rpl solicitation", column: 0, fromUs: 15_000_000, toUs: 45_000_000 };
 const ADVERTISE = { name: "rpl advertisement", column: 1, fromUs: 2_000_000, toUs: 6_000_000 };
 export const PROBE = { name: "rpl probe", column: 2, fromUs: 45_000_000, toUs: 135_000_000 };
-/** A gateway forgets a way after 30 minutes; nodes renew it 1 to 2 minutes before (`schedule_dao_refresh`). */
+/** Routes expire after 30 minutes; nodes refresh them 1 to 2 minutes earlier (`schedule_dao_refresh`). */
 const REFRESH = { ...ADVERTISE, fromUs: 1_680_000_000, toUs: 1_740_000_000 };
 const COLUMNS = 3;
-/** The longest time after which a sleeping leaf is answered (kParentResponseMaxDelayRouters). */
+/** Maximum delay of the response to a sleepy leaf (kParentResponseMaxDelayRouters). */
 const ANSWER_US = 500_000;
-/** The share of tests that go to the best neighbour of whom too little is known (`get_probing_target`). */
+/** Fraction of probes sent to the best stale neighbour (`get_probing_target`). */
 const BEST_SHARE = 2 / 3;
-/** After so long without a parent a node forgets what it knew of its neighbours (RPL_DELAY_BEFORE_LEAVING). */
+/** After this long without a parent, a node clears its candidates (RPL_DELAY_BEFORE_LEAVING). */
 const LEAVE_US = 300_000_000;
 
-/** What RPL stands on. */
 export interface RplParts {
   readonly kernel: Kernel;
   readonly routes: Routes;
-  /** Draws of each node. */
+  /** Each node's RNG key. */
   readonly keys: Keys;
-  /** Expected transmissions of a frame over a link. */
   readonly linkEtx: (from: number, to: number) => number;
   readonly isGateway: (node: number) => boolean;
-  /** Whether it passes nothing on for others. */
+  /** Whether a node never forwards. */
   readonly isLeaf: (node: number) => boolean;
-  /** Whether it hears what is sent to all. */
   readonly hearsAll: (node: number) => boolean;
-  /** Where protocols drive the radio, they route by themselves. */
+  /** RPL is inactive if the protocol drives the radio. */
   readonly radio: ChanceCarrier;
 }
 
-/** How its messages travel. */
+/** Transport of RPL's messages. */
 export interface RplCarriage {
-  /** To a neighbour, or (`to` left out) to all. */
+  /** Sends to a neighbour, or broadcasts if `to` is `undefined`. */
   ship(node: number, to: number | undefined, packet: Packet, token: undefined): void;
-  /** Over all hops to the packet's destination. */
+  /** Routes a packet to its destination. */
   route(node: number, packet: Packet): void;
 }
 
-/** What one node knows. */
 interface State {
   readonly candidates: Candidates;
   rank: number;
-  /** What it has told last. */
   toldRank: number;
-  /** When it lost its parent, µs. */
+  /** When the node lost its parent. */
   lostUs: number;
 }
 
 export class Rpl {
   carriage!: RplCarriage;
   private readonly parts: RplParts;
-  /** Of the nodes that are up. */
+  /** `undefined` for nodes that are down. */
   private readonly states: (State | undefined)[];
   private readonly hasBooted: Uint8Array;
   private readonly draws: Float64Array;
   private readonly trickle: Trickle;
   private readonly sleepers: Sleepers;
-  /** To whom the datagram with a handle goes. */
+  /** Destination of each datagram, by handle. */
   private readonly addressees: (number | undefined)[] = [];
-  /** What each node will do, {@link COLUMNS} events side by side, and their kinds. */
+  /** Event handles, {@link TIMERS_PER_NODE} per node, and their event kinds. */
   private readonly pending: Float64Array;
   private readonly kinds: readonly number[];
   private readonly answerKind: number;
@@ -146,18 +138,21 @@ export class Rpl {
     for (let column = 0; column < COLUMNS; column++) this.parts.kernel.cancelIn(this.pending, node * COLUMNS + column);
   }
 
-  /** A datagram sets out to a neighbour, or (`to` left out) to all. @param handle below 0 where its end is not told */
+  /**
+   * Records a datagram sent to a neighbour, or broadcast.
+   * @param handle negative if its outcome is not reported
+   */
   sent(node: number, to: number | undefined, handle: number): void {
     if (handle < 0) this.frameEnded(node, to, "sent");
     else this.addressees[handle] = to;
   }
 
-  /** A frame of the datagram with this handle is done with. */
+  /** Handles the outcome of one frame of a datagram. */
   sendEnded(node: number, handle: number, outcome: SendOutcome): void {
     this.frameEnded(node, this.addressees[handle], outcome);
   }
 
-  /** A frame to a neighbour is done with. Where links acknowledge nothing, a neighbour that is down counts as one that does not answer. */
+  /** Updates the link estimate. On links without ACKs, a frame to a neighbour that is down counts as lost. */
   private frameEnded(node: number, to: number | undefined, outcome: SendOutcome): void {
     const state = this.states[node];
     if (state === undefined || to === undefined || outcome === "dropped") return;
@@ -165,7 +160,7 @@ export class Rpl {
     if (state.candidates.frameEnded(to, isHeard, this.parts.kernel.nowUs)) this.decide(node, state);
   }
 
-  /** A packet has arrived. Returns whether it was for RPL. */
+  /** Handles a packet if it is an RPL message for this node, and returns whether it was. */
   takes(node: number, packet: Packet): boolean {
     const { routes } = this.parts;
     const { source, destination, payload } = packet;
@@ -193,7 +188,7 @@ export class Rpl {
     this.decide(node, state);
   }
 
-  /** Chooses the parent again, and does what follows from another one. */
+  /** Reruns parent selection and acts on any change. */
   private decide(node: number, state: State): void {
     const { kernel, routes, isGateway } = this.parts;
     if (isGateway(node)) return;
@@ -218,7 +213,7 @@ export class Rpl {
     }
   }
 
-  /** Leaves that sleep fetch what their parent tells them. */
+  /** Sends a DIO to each sleepy child, which fetches it by polling. */
   private tellSleepers(node: number): void {
     const { routes, hearsAll } = this.parts;
     for (let leaf = 0; leaf < this.states.length; leaf++)
@@ -236,7 +231,7 @@ export class Rpl {
     this.tell(node, undefined, informationOf(state.rank));
   }
 
-  /** A node without a parent asks its neighbours for their ranks, again and again. */
+  /** Repeats while the node has no parent. */
   private ask(node: number, state: State): void {
     const { routes, kernel } = this.parts;
     if (routes.nextHopToGateway(node) !== undefined) return;
@@ -255,7 +250,7 @@ export class Rpl {
     this.later(node, REFRESH);
   }
 
-  /** Tests a link, where too little is known of one. */
+  /** Probes a stale link, if there is one. */
   private probe(node: number, { candidates, rank }: State): void {
     const { routes, kernel, isLeaf } = this.parts;
     const to = candidates.leastKnown(routes.nextHopToGateway(node), kernel.nowUs, this.random(node) < BEST_SHARE);
@@ -274,7 +269,7 @@ export class Rpl {
     this.carriage.route(node, packetOf(routes.addressOf(node), routes.addressOf(to), message));
   }
 
-  /** The node does this once, after a time. */
+  /** (Re)starts a one-shot timer with a random delay. */
   private later(node: number, { column, fromUs, toUs }: typeof ASK): void {
     const { kernel } = this.parts;
     const at = node * COLUMNS + column;

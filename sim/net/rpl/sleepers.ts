@@ -1,39 +1,35 @@
 /**
- * Leaves whose radio sleeps. They hear nothing that is sent to all, and look for another parent once theirs does not answer, or
- * says that it leads nowhere. Then they ask all in reach, stay awake for the answers, and choose, as OpenThread's do
- * (src/core/thread/mle.cpp).
+ * Parent selection of sleepy leaves, which receive no broadcasts. When its parent stops responding or advertises infinite rank, a leaf
+ * solicits its neighbours, stays awake for the responses and chooses, as in OpenThread (src/core/thread/mle.cpp).
  */
 import type { Kernel } from "../../kernel/kernel.ts";
 import type { ChanceCarrier } from "../carrier.ts";
 import type { Routes } from "../routes.ts";
 import { Candidates, INFINITE_RANK } from "./candidates.ts";
 
-/** How long answers are awaited (kParentRequestRouterTimeout). */
+/** OpenThread's kParentRequestRouterTimeout. */
 const ANSWERS_US = 750_000;
 /**
- * A leaf whose parent leads nowhere tries again after as long as that has lasted, between these: pauses double, up to OpenThread's
- * longest (OPENTHREAD_CONFIG_MLE_ATTACH_BACKOFF_MAXIMUM_INTERVAL). The shortest is half of RPL_DIS_INTERVAL.
+ * A leaf waits as long as its parent has lacked a route, so the back-off doubles: from half of RPL_DIS_INTERVAL up to
+ * OPENTHREAD_CONFIG_MLE_ATTACH_BACKOFF_MAXIMUM_INTERVAL.
  */
 const SHORTEST_PAUSE_US = 15_000_000;
 const LONGEST_PAUSE_US = 1_200_000_000;
 
-/** What they stand on. */
 export interface SleepersParts {
   readonly kernel: Kernel;
   readonly routes: Routes;
   readonly radio: Pick<ChanceCarrier, "seekParent" | "changeParent">;
   readonly linkCost: (from: number, to: number) => number;
-  /** Asks all in reach of a leaf for their ranks. */
   readonly ask: (leaf: number) => void;
-  /** Tells the gateway by whom a leaf is reached. */
   readonly advertise: (leaf: number) => void;
 }
 
 export class Sleepers {
   private readonly parts: SleepersParts;
-  /** Who has answered the leaves that await answers. */
+  /** Responses received by each searching leaf. */
   private readonly answers = new Map<number, Candidates>();
-  /** Since when the parents of leaves lead nowhere, µs. */
+  /** Since when each leaf's parent has lacked a route. */
   private readonly lostUs = new Map<number, number>();
   private readonly chooseKind: number;
   private readonly seekKind: number;
@@ -46,7 +42,7 @@ export class Sleepers {
     });
   }
 
-  /** A leaf stays awake for other parents from now on. */
+  /** Solicits the neighbours, and schedules the choice of a parent. */
   seeks(leaf: number): void {
     if (this.answers.has(leaf)) return;
     this.answers.set(leaf, new Candidates());
@@ -54,7 +50,6 @@ export class Sleepers {
     this.parts.kernel.after(ANSWERS_US, leaf, this.chooseKind);
   }
 
-  /** A neighbour has told a leaf its rank. */
   heard(leaf: number, from: number, rank: number): void {
     const { kernel, routes, linkCost } = this.parts;
     this.answers.get(leaf)?.heard(from, rank, linkCost(leaf, from));

@@ -1,6 +1,6 @@
 /**
- * Trickle timers (RFC 6206): nodes send what has changed soon, then ever more rarely. Times are those of Contiki-NG (rpl-conf.h):
- * intervals from 2^12 ms, doubled 8 times; nobody stays silent for having heard others (RPL_DIO_REDUNDANCY = 0).
+ * Trickle timers (RFC 6206) with Contiki-NG's parameters (rpl-conf.h): a minimum interval of 2^12 ms, 8 doublings, and no suppression
+ * (RPL_DIO_REDUNDANCY = 0).
  */
 import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
 
@@ -11,9 +11,9 @@ export class Trickle {
   private readonly kernel: Kernel;
   private readonly random: (node: number) => number;
   private readonly tell: (node: number) => void;
-  /** The interval of each node, µs; 0: it tells nothing. */
+  /** Each node's current interval; 0 if stopped. */
   private readonly intervalUs: Float64Array;
-  /** What is left of it once the node has told, µs; 0: it has. */
+  /** Rest of the interval after the pending transmission; 0 once it is sent. */
   private readonly restUs: Float64Array;
   private readonly pending: Float64Array;
   private readonly kind: number;
@@ -32,7 +32,7 @@ export class Trickle {
     return this.intervalUs[node] > 0;
   }
 
-  /** There is news: the shortest interval begins, unless it lasts already. */
+  /** Starts the minimum interval, unless it is already running. */
   begin(node: number): void {
     if (this.intervalUs[node] !== SHORTEST_US) this.beginInterval(node, SHORTEST_US);
   }

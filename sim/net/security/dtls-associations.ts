@@ -1,18 +1,15 @@
-/**
- * DTLS 1.3 between each node and its gateway: a handshake before the first datagram, repeated where a flight is lost; then each datagram
- * is a record.
- */
+/** DTLS 1.3 between each node and its gateway: a handshake with retransmissions before the first datagram, then one record per datagram. */
 import { DTLS } from "../../../models/security/security.ts";
 import type { Address } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 
-/** First bytes of what travels, by which the other end tells it: a flight's number, an acknowledgement, or data. */
+/** A datagram's first byte is its type: a flight index (0 to 2), an ACK, or data. */
 const ACKNOWLEDGEMENT = 3;
 const DATA = 4;
-/** Datagrams that wait for the handshake; the oldest makes room. Own choice. */
+/** Datagrams queued during the handshake; the oldest is dropped. Our choice. */
 const WAITING_MAX = 8;
 
-/** `idle`, waiting for flight 2, for the acknowledgement of flight 3, or done. */
+/** `greeting` awaits flight 2, `finishing` the ACK of flight 3. */
 type Phase = "idle" | "greeting" | "finishing" | "done";
 
 interface Association {
@@ -24,19 +21,19 @@ interface Association {
 
 export interface DtlsPort {
   readonly kernel: Kernel;
-  /** Routes a datagram; `to` is left out towards the gateway. */
+  /** Routes a datagram; to the gateway if `to` is `undefined`. */
   send(node: number, to: Address | undefined, datagram: Uint8Array): void;
   arrived(node: number, datagram: Uint8Array, from: Address): void;
   malformed(node: number): void;
-  /** A node waits for the next flight, or does no more. */
+  /** Signals whether a node is waiting for the next flight. */
   expectAnswer(node: number, isExpected: boolean): void;
 }
 
 export class DtlsAssociations {
   private readonly port: DtlsPort;
   /**
-   * By node. What a gateway knows of a node is whether its third flight has come; it still does after a restart. Own choice: it stores
-   * its associations, since a node would not learn that they are gone (RFC 9147 §4.5.2: invalid records are dropped in silence).
+   * Client state by node, and the nodes whose third flight has reached the gateway. Our choice: a gateway keeps its associations across
+   * restarts, since nodes would not detect their loss (RFC 9147 §4.5.2: invalid records are dropped silently).
    */
   private readonly own: (Association | undefined)[] = [];
   private readonly known = new Set<number>();
@@ -120,7 +117,7 @@ export class DtlsAssociations {
     this.port.expectAnswer(node, false);
   }
 
-  /** Data of a node whose handshake the gateway has not seen to its end cannot be read. */
+  /** The gateway cannot decrypt a node's data before its handshake is complete. */
   private take(node: number, record: Uint8Array, from: Address): void {
     const isReadable = this.own[node] !== undefined || this.known.has(from);
     if (!isReadable || record[0] !== DATA || record.length < DTLS.recordBytes) this.port.malformed(node);

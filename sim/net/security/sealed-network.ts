@@ -1,6 +1,6 @@
 /**
- * The network with security from end to end: byte streams in TLS 1.3, datagrams to and from the gateway in DTLS 1.3. What neighbours say to
- * each other has many readers, for which there is no handshake: it is sealed with a key that all nodes have, at the length of a DTLS record.
+ * Network wrapper for end-to-end security: TLS 1.3 for streams, and DTLS 1.3 for datagrams to and from the gateway. Single-hop frames have
+ * many receivers and no handshake: they use a network-wide key, with the overhead of a DTLS record.
  */
 import { DTLS } from "../../../models/security/security.ts";
 import type { Address, SendOutcome, StreamClosure, StreamId } from "../../host.ts";
@@ -10,12 +10,12 @@ import { DtlsAssociations } from "./dtls-associations.ts";
 import { TlsStream } from "./tls-stream.ts";
 
 export class SealedNetwork implements Network, NetworkListener {
-  /** The network below: it tells this one, so it is named afterwards. */
+  /** The underlying network, assigned later because this object is its listener. */
   inner!: Network;
   private readonly listener: NetworkListener;
   private readonly datagrams: DtlsAssociations;
   private readonly streams: (Map<StreamId, TlsStream> | undefined)[] = [];
-  /** What was sealed, so that all receivers share what protocols remember of it. */
+  /** The plaintext of each sealed frame, so that all receivers share what protocols cache on it. */
   private readonly plain = new WeakMap<Uint8Array, Uint8Array>();
 
   constructor(kernel: Kernel, listener: NetworkListener) {
@@ -106,7 +106,7 @@ export class SealedNetwork implements Network, NetworkListener {
   streamWritable(node: number, stream: StreamId): void {
     this.streams[node]?.get(stream)?.writable();
   }
-  /** Who was never told that a stream is open need not hear of its end, except who asked for it. */
+  /** Not reported for an incoming stream whose handshake never completed. */
   streamClosed(node: number, stream: StreamId, why: StreamClosure): void {
     const one = this.streams[node]?.get(stream);
     this.streams[node]?.delete(stream);

@@ -1,4 +1,4 @@
-/** Frames that are encrypted and authenticated on each hop: each is longer by what that takes. */
+/** Link-layer wrapper that adds the overhead of per-hop encryption and authentication to each frame. */
 import { LINK_SECURITY_BYTES } from "../../../models/security/security.ts";
 import { arenaBytes } from "../../base/arena.ts";
 import type { Address, SendOutcome } from "../../host.ts";
@@ -24,7 +24,7 @@ export class SecureCarrier implements Carrier {
   neighbours(node: number): readonly Address[] {
     return this.inner.neighbours(node);
   }
-  /** (What lies in it is copied: its length is not that of the frame on air.) */
+  /** Not pooled: the frame is copied into a longer buffer when sent. */
   buffer(bytes: number): Uint8Array {
     return arenaBytes(bytes);
   }
@@ -50,7 +50,7 @@ export class SecureCarrier implements Carrier {
   }
 }
 
-/** Hands the network above the frames that it sent, without what secured them. */
+/** Strips the security overhead from received frames. */
 export class SecureReceiver implements FrameReceiver {
   private readonly above: FrameReceiver;
 

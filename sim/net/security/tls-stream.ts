@@ -1,4 +1,4 @@
-/** One end of a TLS 1.3 connection over a byte stream: the right bytes in the right order, with zeros for what would be secret. */
+/** One end of a TLS 1.3 connection. Message sizes and order are realistic; cryptographic fields are zeros. */
 
 import { TLS } from "../../../models/security/security.ts";
 import { joinedBytes } from "../../base/bytes.ts";
@@ -6,11 +6,11 @@ import { joinedBytes } from "../../base/bytes.ts";
 const HANDSHAKE = 22;
 const APPLICATION = 23;
 const VERSION = 3;
-/** The most that a record holds (RFC 8446 §5.1). */
+/** Maximum record payload (RFC 8446 §5.1). */
 const RECORD_MAX = 16_384;
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-/** What an end needs of its byte stream, and whom it tells. */
+/** The underlying byte stream, and callbacks to the application. */
 export interface TlsPort {
   /** Queues bytes and returns how many were accepted. */
   write(bytes: Uint8Array): number;
@@ -23,19 +23,19 @@ export class TlsStream {
   readonly isIncoming: boolean;
   isOpen = false;
   private readonly port: TlsPort;
-  /** Bytes of a record that has not come whole, and bytes that the socket has no room for yet. */
+  /** A partly received record, and bytes waiting for socket buffer space. */
   private incoming = NO_BYTES;
   private waiting = NO_BYTES;
   private hasAnswered = false;
 
-  /** @param isIncoming whether the other end opened the stream: it speaks first */
+  /** @param isIncoming true at the server; the client sends the first flight */
   constructor(port: TlsPort, isIncoming: boolean) {
     this.port = port;
     this.isIncoming = isIncoming;
     if (!isIncoming) this.sendFlight(0);
   }
 
-  /** Returns how many bytes were accepted: all, or none while others wait for the socket. */
+  /** Returns the number of bytes accepted: up to one record, or none while earlier bytes wait for the socket. */
   write(bytes: Uint8Array): number {
     if (!this.isOpen || this.waiting.length > 0) return 0;
     const part = bytes.subarray(0, RECORD_MAX);
@@ -61,7 +61,7 @@ export class TlsStream {
     }
   }
 
-  /** The other end's flight came: the server answers the first and is open with the third, the client answers the second. */
+  /** Handles a flight: the server answers the first and opens on the third; the client answers the second and opens. */
   private proceed(): void {
     if (this.isIncoming && !this.hasAnswered) {
       this.hasAnswered = true;

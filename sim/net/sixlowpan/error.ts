@@ -1,10 +1,10 @@
-/** Why bytes are not 6LoWPAN, or cannot become it. */
+/** Reasons why a 6LoWPAN packet cannot be decoded or encoded. */
 import { FaultError } from "../../base/errors.ts";
 export type SixlowpanErrorKind =
-  | "truncated" // the bytes end before the header does
-  | "unsupported" // a form of the standards that these nodes do not use
+  | "truncated" // ends within the header
+  | "unsupported" // valid, but not a form that these nodes use
   | "bad-checksum"
-  | "bad-fragment" // a fragment whose place or size cannot be
+  | "bad-fragment" // invalid fragment offset or size
   | "too-long"; // longer than the MTU
 
 export class SixlowpanError extends FaultError<SixlowpanErrorKind> {

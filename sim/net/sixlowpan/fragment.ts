@@ -1,8 +1,7 @@
 /**
- * RFC 4944 §5.3 fragmentation of packets behind a compressed header (RFC 6282 §2).
- *
- * Sizes and offsets count bytes of the *uncompressed* packet, in units of 8; the first fragment holds the compressed
- * header. What fits one frame is sent as it is.
+ * 6LoWPAN fragmentation (RFC 4944 §5.3) of packets with compressed headers (RFC 6282 §2).
+ * Sizes and offsets refer to the uncompressed packet, with offsets in units of 8 bytes. The first fragment holds the compressed header. A
+ * packet that fits in one frame is sent unchanged.
  */
 import { arenaBytes } from "../../base/arena.ts";
 import { SixlowpanError } from "./error.ts";
@@ -22,9 +21,10 @@ const CUT_FROM = Symbol("cut from");
 
 type Cut = Uint8Array & { [CUT_FROM]?: Uint8Array };
 
-/** The frames' payloads that carry a compressed packet, in order. Where they are several, the packet must not change any more.
- * @param maxBytes what one frame carries
- * @param tag the datagram tag, 0…65535: the sender counts it up with every fragmented packet
+/**
+ * Splits a compressed packet into frame payloads. If it is fragmented, it must not be modified afterwards.
+ * @param maxBytes maximum frame payload
+ * @param tag datagram tag, 0…65535, incremented for each fragmented packet
  * @throws SixlowpanError `too-long` beyond {@link MTU_BYTES}
  */
 export function fragment(packet: Uint8Array, maxBytes: number, tag: number): readonly Uint8Array[] {
@@ -47,25 +47,25 @@ export function fragment(packet: Uint8Array, maxBytes: number, tag: number): rea
   return frames;
 }
 
-/** The packet that {@link fragment} cut this very frame from; `undefined` for others, such as copies. */
+/** Returns the packet from which {@link fragment} created this frame; `undefined` for other frames, including copies. */
 export function cutFrom(frame: Uint8Array): Uint8Array | undefined {
   return (frame as Cut)[CUT_FROM];
 }
 
-/** A fragment's header and what it carries. */
+/** A parsed fragment. */
 export interface Fragment {
   /** Bytes of the whole uncompressed packet. */
   readonly size: number;
   readonly tag: number;
-  /** Where the data begins in the uncompressed packet, in units of 8 bytes; 0 for the first fragment. */
+  /** Offset in the uncompressed packet, in units of 8 bytes. */
   readonly offset: number;
   readonly isFirst: boolean;
   readonly data: Uint8Array;
 }
 
 /**
- * The fragment that a frame carries, or `undefined` where it carries a whole packet.
- * @throws SixlowpanError and nothing else
+ * Parses a fragment; `undefined` if the frame holds a whole packet.
+ * @throws SixlowpanError only
  */
 export function parseFragment(frame: Uint8Array): Fragment | undefined {
   const header = fragmentHeaderBytes(frame);
@@ -76,8 +76,8 @@ export function parseFragment(frame: Uint8Array): Fragment | undefined {
 }
 
 /**
- * Of a fragment's header, {@link FRAG1_BYTES} or {@link FRAGN_BYTES}; 0 where the frame carries a whole packet.
- * @throws SixlowpanError and nothing else
+ * Returns {@link FRAG1_BYTES} or {@link FRAGN_BYTES}, or 0 if the frame holds a whole packet.
+ * @throws SixlowpanError only
  */
 export function fragmentHeaderBytes(frame: Uint8Array): number {
   const dispatch = frame[0] & DISPATCH_MASK;
@@ -95,7 +95,7 @@ function sizeIn(frame: Uint8Array): number {
   return ((frame[0] & 7) << 8) | frame[1];
 }
 
-/** What of so many bytes a fragment that is not the last may carry. */
+/** Rounds down to a multiple of 8 bytes, as required for all but the last fragment. */
 export function wholeUnits(bytes: number): number {
   return bytes - (bytes % OFFSET_UNIT_BYTES);
 }

@@ -1,17 +1,15 @@
 /**
- * IPv6 header compression for 6LoWPAN (RFC 6282), in the one form that the simulated nodes use: traffic class and flow
- * label zero, both addresses from context 0, and for UDP both ports of 4 bits. An address that the frame's MAC header names
- * anyway is left out (§3.2.2); another takes 16 bits, ff02::1 takes 8.
- *
- * Over one hop IPv6 and UDP take 6 bytes: IPHC 2, NHC 1, ports 1, checksum 2 (7 to all neighbours). IPv6 before TCP takes 3:
- * IPHC 2, next header 1; the TCP header follows as it is. On a longer way each end of the way that is not an end of the hop
- * takes 2 bytes more, and a hop limit other than 1, 64 or 255 takes one.
+ * 6LoWPAN IPv6 header compression (IPHC, RFC 6282), in the one form that the nodes use: zero traffic class and flow label, both addresses
+ * from context 0, and 4-bit UDP ports. An address that matches the MAC header is elided (§3.2.2); others take 16 bits, and ff02::1 takes 8.
+ * Over one hop, IPv6 and UDP take 6 bytes (IPHC 2, NHC 1, ports 1, checksum 2), or 7 for a broadcast. IPv6 before an uncompressed TCP
+ * header takes 3 (IPHC 2, next header 1). Over several hops, each address that is not an end of the hop adds 2 bytes, and a hop limit other
+ * than 1, 64 or 255 adds one.
  */
 import { arenaBytes } from "../../base/arena.ts";
 import { ALL_NODES, checksumOf, NEXT_HEADER, pseudoHeaderSum, wordSum } from "./address.ts";
 import { SixlowpanError } from "./error.ts";
 
-/** A packet as the layer above sees it. */
+/** An uncompressed packet. */
 export type Packet = UdpPacket | TcpPacket;
 
 interface Addressed {
@@ -25,7 +23,7 @@ interface Addressed {
 
 export interface UdpPacket extends Addressed {
   readonly kind: "udp";
-  /** 61616…61631 (RFC 6282 §4.3.1), so that four bits tell them. */
+  /** 61616…61631, which compress to four bits (RFC 6282 §4.3.1). */
   readonly sourcePort: number;
   readonly destinationPort: number;
   readonly payload: Uint8Array;
@@ -33,19 +31,19 @@ export interface UdpPacket extends Addressed {
 
 export interface TcpPacket extends Addressed {
   readonly kind: "tcp";
-  /** The TCP header and what it carries. */
+  /** The TCP header and data. */
   readonly payload: Uint8Array;
 }
 
-/** The hop limit that a packet starts with: one that compression elides. */
+/** One of the hop limits that compression elides. */
 export const INITIAL_HOP_LIMIT = 64;
 const INITIAL_CODE = 2;
 /** First of the sixteen UDP ports that compress to four bits. */
 export const UDP_PORT_BASE = 0xf0b0;
-/** Where datagrams to and from the gateway's service go: one of the ports that compress, as constrained services choose. */
+/** Port of datagrams to and from the gateway; compressible, as is usual for constrained services. */
 export const SERVICE_PORT = UDP_PORT_BASE + 1;
 
-/** Whether a packet goes to neighbours only, as their own protocol's frames do; all others may be routed. */
+/** Whether a packet is a protocol's own frame to its neighbours. All other packets may be routed. */
 export function isBetweenNeighbours(packet: Packet): boolean {
   return packet.kind === "udp" && packet.destinationPort === UDP_PORT_BASE;
 }
@@ -56,25 +54,25 @@ const DISPATCH_MASK = 0xe0;
 const TF_ELIDED = 0x18;
 const NH_COMPRESSED = 0x04;
 const HLIM_MASK = 0x03;
-/** Hop limits that need no byte, by their code; code 0 means in line. */
+/** Elidable hop limits by code; code 0 means inline. */
 const HOP_LIMITS = [0, 1, 64, 255];
 /** SAC = 1, SAM = 10: context 0 and 16 bits; the destination likewise (DAC = 1, DAM = 10). */
 const UNICAST = 0x66;
-/** The same source; the destination is ff02::XX with 8 bits in line (M = 1, DAC = 0, DAM = 11). */
+/** The same source mode; the destination is ff02::XX with 8 bits inline (M = 1, DAC = 0, DAM = 11). */
 const MULTICAST = 0x6b;
-/** SAM = 11 and DAM = 11 instead: the 16 bits are those of the MAC header. */
+/** SAM = 11 and DAM = 11: the address is taken from the MAC header. */
 const SOURCE_ELIDED = 0x10;
 const DESTINATION_ELIDED = 0x01;
-/** The address of a hop's end that is not known, or is no end of the way. */
+/** A MAC address that is not given. */
 const UNKNOWN = -1;
 const ALL_NODES_GROUP = 0x01;
-/** UDP NHC with the checksum in line (C = 0) and both ports of four bits (P = 11). */
+/** UDP NHC with an inline checksum (C = 0) and two 4-bit ports (P = 11). */
 const NHC_UDP = 0xf3;
 
 const IPV6_HEADER_BYTES = 40;
 const UDP_HEADER_BYTES = 8;
 const NHC_UDP_BYTES = 4;
-/** How long compressed headers are: IPv6 with UDP, on one hop and between relays; IPv6 before TCP, on one hop and between relays. */
+/** Compressed header lengths for UDP and TCP, over one hop and between relays. */
 export const COMPRESSED_BYTES = {
   udp: compressedLength(true, UNICAST | SOURCE_ELIDED | DESTINATION_ELIDED, INITIAL_CODE),
   udpToAll: compressedLength(true, MULTICAST | SOURCE_ELIDED, INITIAL_CODE),
@@ -83,17 +81,17 @@ export const COMPRESSED_BYTES = {
   tcpRelayed: compressedLength(false, UNICAST, 0),
 } as const;
 
-/** Bytes that a header takes when compressed and when not: fragmentation counts in the latter (RFC 4944 §5.3). */
+/** A header's length with and without compression; fragmentation uses the latter (RFC 4944 §5.3). */
 export interface HeaderLengths {
   readonly compressed: number;
   readonly uncompressed: number;
 }
 
 /**
- * The bytes of a packet behind its compressed header.
- * @param from short address of the neighbour that sends the frame, as its MAC header says; left out: all addresses in line
- * @param to that of the neighbour to which the frame goes
- * @param buffer gives so many bytes, with any content
+ * Serialises a packet with a compressed header.
+ * @param from MAC source address; if omitted, addresses are inline
+ * @param to MAC destination address
+ * @param buffer allocates the result, which need not be zeroed
  */
 export function compress(
   packet: Packet,
@@ -135,10 +133,10 @@ export function compress(
 }
 
 /**
- * The packet behind a compressed header; its payload is a view of `bytes`.
- * @param from short address of the neighbour that sent the frame, as its MAC header says
- * @param to that of the receiver
- * @throws SixlowpanError and nothing else
+ * Parses a compressed packet; its payload is a view of `bytes`.
+ * @param from MAC source address
+ * @param to MAC destination address
+ * @throws SixlowpanError only
  */
 export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Packet {
   const { isUdp, addressing, hopLimitCode, compressed } = readForm(bytes);
@@ -172,9 +170,8 @@ export function decompress(bytes: Uint8Array, from = UNKNOWN, to = UNKNOWN): Pac
 }
 
 /**
- * A packet without its addresses, for those who do not know the MAC header that they may be left to; nor is the checksum
- * looked at, which covers them.
- * @throws SixlowpanError and nothing else
+ * Parses a packet without its MAC header, skipping the addresses and the checksum that covers them.
+ * @throws SixlowpanError only
  */
 export function withoutAddresses(
   bytes: Uint8Array,
@@ -185,21 +182,21 @@ export function withoutAddresses(
 }
 
 /**
- * How long the compressed header at the beginning of `bytes` is.
- * @throws SixlowpanError and nothing else
+ * Returns the lengths of the header at the start of `bytes`.
+ * @throws SixlowpanError only
  */
 export function headerLengths(bytes: Uint8Array): HeaderLengths {
   const { isUdp, compressed } = readForm(bytes);
   return { compressed, uncompressed: IPV6_HEADER_BYTES + (isUdp ? UDP_HEADER_BYTES : 0) };
 }
 
-/** The length of a packet before its headers were compressed. */
+/** Returns a compressed packet's uncompressed length. */
 export function uncompressedBytes(packet: Uint8Array): number {
   const { compressed, uncompressed } = headerLengths(packet);
   return packet.length - compressed + uncompressed;
 }
 
-/** Whether bytes begin as a compressed packet does. Others, such as a data request, are told apart without an error, which is dear. */
+/** Whether bytes start with the IPHC dispatch. This rejects other frames, such as data requests, without the cost of an exception. */
 export function beginsAsPacket(bytes: Uint8Array): boolean {
   return bytes.length >= 2 && (bytes[0] & DISPATCH_MASK) === DISPATCH;
 }
@@ -224,7 +221,7 @@ function readForm(bytes: Uint8Array) {
   return { isUdp, addressing: second, hopLimitCode, compressed };
 }
 
-/** IPHC, a next header that is not compressed, a hop limit in line, the addresses; and the compressed UDP header. */
+/** Sums IPHC, inline next header or UDP NHC, inline hop limit and addresses. */
 function compressedLength(isUdp: boolean, addressing: number, hopLimitCode: number): number {
   const sourceBytes = (addressing & SOURCE_ELIDED) === 0 ? 2 : 0;
   const destinationBytes = (addressing & MULTICAST) === MULTICAST ? 1 : (addressing & DESTINATION_ELIDED) === 0 ? 2 : 0;
@@ -241,7 +238,7 @@ function portBits(port: number): number {
   return bits;
 }
 
-/** No datagram is longer (RFC 768). Messages on local networks are, which travel as streams: their beginning will do. */
+/** Maximum UDP length (RFC 768). Only LAN messages, which stand for streams, are longer; a prefix suffices for them. */
 const LONGEST_BYTES = 0xffff;
 
 /** RFC 768, with the pseudo-header of IPv6; zero is sent as all ones. */

@@ -1,7 +1,4 @@
-/**
- * Puts fragments together again (RFC 4944 §5.3), in any order and however often they come, in bounded memory.
- * A packet that misses a fragment gives way to a new one when its time is over.
- */
+/** Limits of reassembly (RFC 4944 §5.3), which accepts fragments in any order and with duplicates, in bounded memory. */
 
 import { arenaBytes } from "../../base/arena.ts";
 import { joinedBytes } from "../../base/bytes.ts";
@@ -10,19 +7,19 @@ import { cutFrom, type Fragment, OFFSET_UNIT_BYTES, parseFragment } from "./frag
 import { headerLengths } from "./iphc.ts";
 
 export interface ReassemblyLimits {
-  /** Packets that may be under way at once; the fragments of further ones are dropped. */
+  /** Maximum concurrent reassemblies; fragments of further packets are dropped. */
   readonly packets: number;
-  /** How long a packet keeps its place from its first fragment heard; then the next new packet ends it. */
+  /** Time from a packet's first fragment after which a new packet may evict it. */
   readonly timeoutUs: number;
 }
 
 /**
- * Two packets and half a second, as in Contiki-NG: SICSLOWPAN_REASS_CONTEXTS, and SICSLOWPAN_REASS_MAXAGE, 8, which
- * sicslowpan.c takes as sixteenths of a second. There, too, time ends a packet only where a new one begins.
+ * As in Contiki-NG's sicslowpan.c: SICSLOWPAN_REASS_CONTEXTS, and SICSLOWPAN_REASS_MAXAGE (8 sixteenths of a second). There, too, a packet
+ * expires only when a new one starts.
  */
 export const REASSEMBLY_DEFAULTS: ReassemblyLimits = { packets: 2, timeoutUs: 500_000 };
 
-/** Where a fragment lies in the uncompressed packet, and what it carries. */
+/** A fragment's range in the uncompressed packet, and its data. */
 interface Piece {
   readonly start: number;
   readonly end: number;
@@ -34,10 +31,10 @@ interface Partial {
   readonly size: number;
   readonly tag: number;
   readonly startedUs: number;
-  /** None overlaps another. */
+  /** Non-overlapping. */
   readonly pieces: Piece[];
   received: number;
-  /** The packet that all its fragments so far were cut from; `undefined` where that is not known of each. */
+  /** The packet that all fragments so far came from, if known. */
   source: Uint8Array | undefined;
 }
 
@@ -49,27 +46,27 @@ export class Reassembler {
     this.#limits = limits;
   }
 
-  /** Packets under way. */
+  /** Number of incomplete packets. */
   get pending(): number {
     return this.#partials.length;
   }
 
   /**
-   * Takes a frame's payload.
-   * @returns the whole packet behind its compressed header, or `undefined` while something is missing
-   * @throws SixlowpanError and nothing else
+   * Processes a frame's payload.
+   * @returns the complete compressed packet, or `undefined` while fragments are missing
+   * @throws SixlowpanError only
    */
   accept(from: number, frame: Uint8Array, nowUs: number): Uint8Array | undefined {
     if (frame.length === 0) throw new SixlowpanError("truncated", "A frame is empty.");
     const fragment = parseFragment(frame);
     if (fragment === undefined) return frame;
     const source = cutFrom(frame);
-    // Frames lie in buffers that are used again, but for those that were cut from a packet.
+    // Frame buffers are reused, so copy the data unless the frame came directly from `fragment`.
     const piece = place(fragment, source === undefined);
     const partial = this.#partialOf(from, fragment, nowUs, source);
     if (partial === undefined) return undefined;
     if (!add(partial, piece, source)) {
-      // Overlap with another length: what was there is discarded, and this fragment starts afresh (RFC 4944 §5.3).
+      // An inconsistent overlap discards the earlier fragments and starts again (RFC 4944 §5.3).
       this.#remove(partial);
       const fresh = this.#partialOf(from, fragment, nowUs, source);
       if (fresh !== undefined) add(fresh, piece, source);
@@ -80,7 +77,7 @@ export class Reassembler {
     return whole(partial);
   }
 
-  /** Ends what has taken too long. */
+  /** Discards packets that have timed out. */
   expire(nowUs: number): void {
     if (this.#partials.length === 0) return;
     this.#partials = this.#partials.filter(({ startedUs }) => nowUs - startedUs < this.#limits.timeoutUs);
@@ -114,7 +111,7 @@ function place({ size, offset, isFirst, data }: Fragment, isCopied: boolean): Pi
   return { start, end, data: isCopied ? data.slice() : data };
 }
 
-/** Adds a fragment; false where it overlaps another in a different way. The same fragment twice changes nothing. */
+/** Returns false if the piece overlaps a different one. Duplicates are ignored. */
 function add(partial: Partial, piece: Piece, source: Uint8Array | undefined): boolean {
   const { start, end } = piece;
   for (const other of partial.pieces) {
@@ -127,7 +124,7 @@ function add(partial: Partial, piece: Piece, source: Uint8Array | undefined): bo
   return true;
 }
 
-/** The first piece begins with the compressed header, so that all of them in order are the packet. */
+/** The first piece starts with the compressed header, so concatenation gives the packet. */
 function whole({ pieces, source }: Partial): Uint8Array {
   if (source !== undefined) return source;
   const inOrder = pieces.sort((a, b) => a.start - b.start).map(({ data }) => data);

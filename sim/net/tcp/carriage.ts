@@ -1,4 +1,4 @@
-/** How frames carry TCP: the longest segment, and the frames of written bytes. */
+/** TCP over 6LoWPAN frames: maximum segment size, and frames per write. */
 import type { Security } from "../../../models/security/security.ts";
 import { framePayloadBytes } from "../datagram-frames.ts";
 import type { Medium } from "../medium.ts";
@@ -8,16 +8,16 @@ import { DEFAULT_MSS } from "./connection.ts";
 import { HEADER_BYTES } from "./segment.ts";
 import type { SegmentSizes } from "./unsent.ts";
 
-/** Data of a segment in the first frame of several, and in each further one. */
+/** Segment data in the first fragment and in each later one. */
 function fragmentBytes(payloadBytes: number): readonly [first: number, next: number] {
   const first = wholeUnits(payloadBytes - FRAG1_BYTES - COMPRESSED_BYTES.tcpRelayed) - HEADER_BYTES;
   return [first, wholeUnits(payloadBytes - FRAGN_BYTES)];
 }
 
 /**
- * The sizes over a medium. A packet whose fragments do not all find a place in the radio's queue, one being kept free, never
- * leaves (so it is in Contiki-NG, sicslowpan.c): segments stay below that.
- * @param longest what the scenario allows
+ * Returns the segment sizes for a medium. As in Contiki-NG (sicslowpan.c), a packet is sent only if all its fragments fit in the radio's
+ * queue with one slot to spare, so the MSS is capped accordingly.
+ * @param longest the scenario's MSS
  */
 export function segmentSizesOf(
   medium: Pick<Medium, "payloadBytes" | "queueFrames">,
@@ -33,9 +33,9 @@ export function segmentSizesOf(
   return { longest: Math.min(longest, queued), framed };
 }
 
-/** What bytes that are written at once become. */
+/** Segments and frames needed for one write. */
 export interface Carriage {
-  /** Each is acknowledged before the next sets out. */
+  /** Each is acknowledged before the next is sent. */
   readonly segments: number;
   /** On a hop between two relays, where headers are longest. */
   readonly frames: number;

@@ -1,26 +1,25 @@
 /** The port of a TCP connection to its surroundings, and its name. */
 import type { Segment } from "./segment.ts";
 
-/** Why a connection ended, seen from the side that did not end it. */
+/** Why the peer or the network ended a connection. */
 export type Closure = "closed" | "reset" | "timed-out" | "refused";
 
-/** No timer has been started. */
 export const NO_TIMER = -1;
 
-/** A connection as its stack knows it. */
+/** A connection's identity in its stack. */
 export interface Peer {
   readonly id: number;
-  /** Short address and port of the other side. */
+  /** Remote short address and port. */
   readonly address: number;
   readonly port: number;
   readonly localPort: number;
-  /** Whether the other side asked for it. */
+  /** Whether the peer opened it. */
   readonly isIncoming: boolean;
-  /** What the world calls its timer, or {@link NO_TIMER}. */
+  /** Handle of its timer, or {@link NO_TIMER}. */
   timer: number;
 }
 
-/** One for all connections of a stack: they say which of them acts. */
+/** A connection's interface to its stack, shared by all of the stack's connections. */
 export interface ConnectionPort {
   clockUs(): number;
   emit(peer: Peer, segment: Segment): void;
@@ -29,8 +28,8 @@ export interface ConnectionPort {
   cancelTimer(peer: Peer): void;
   opened(peer: Peer): void;
   data(peer: Peer, bytes: Uint8Array): void;
-  /** There is room in the buffer again after a short write. */
+  /** The buffer has space again after a short write. */
   writable(peer: Peer): void;
-  /** The peer, or the network, ended the connection. Said once; never after a close of one's own. */
+  /** The peer or the network ended the connection. Called once, and never after a local close. */
   closed(peer: Peer, why: Closure): void;
 }

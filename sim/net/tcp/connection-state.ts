@@ -3,27 +3,26 @@ import { INITIAL_RTO, type RtoState } from "./retransmission-timeout.ts";
 import type { Unsent } from "./unsent.ts";
 
 /**
- * RFC 9293 §3.3.2 in five phases: `open` covers ESTABLISHED to LAST-ACK, told apart by the flags of
+ * The states of RFC 9293 §3.3.2 in five phases. `open` covers ESTABLISHED to LAST-ACK, distinguished by the flags of
  * {@link ConnectionState} (FIN-WAIT-1: finSent; FIN-WAIT-2: finAcknowledged; CLOSE-WAIT, CLOSING, LAST-ACK: finReceived).
  */
 export type Phase = "syn-sent" | "syn-received" | "open" | "time-wait" | "closed";
 
-/** The one segment that is under way. */
+/** The single unacknowledged segment. */
 export interface InFlight {
   readonly flags: number;
   readonly payload: Uint8Array;
   readonly sentAtUs: number;
-  /** How often it was sent again. */
   readonly retries: number;
 }
 
 export interface ConnectionState {
   phase: Phase;
-  /** Oldest sequence number not acknowledged. */
+  /** SND.UNA. */
   sendUnacknowledged: number;
-  /** Next sequence number expected. */
+  /** RCV.NXT. */
   receiveNext: number;
-  /** Bytes that the peer takes at once, and as one segment. */
+  /** The peer's receive window and MSS, bytes. */
   peerWindow: number;
   peerMss: number;
   unsent: Unsent;
@@ -36,9 +35,9 @@ export interface ConnectionState {
   finSent: boolean;
   finAcknowledged: boolean;
   finReceived: boolean;
-  /** Our FIN came before the peer's: this side waits at the end. */
+  /** Our FIN preceded the peer's, so this side enters TIME-WAIT. */
   closedFirst: boolean;
-  /** The timer runs for the wait at the end, not for a retransmission. */
+  /** The timer is running for the final wait, not for a retransmission. */
   isWaiting: boolean;
 }
 

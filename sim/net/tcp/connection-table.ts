@@ -2,18 +2,18 @@
 import type { TcpConnection } from "./connection.ts";
 import type { Peer } from "./connection-port.ts";
 
-/** A connection and what names it. */
+/** An entry of a stack's connection table. Most nodes have at most one. */
 export interface Entry {
   readonly peer: Peer;
   readonly connection: TcpConnection;
 }
 
-/** With more than so many they are found by an index: own choice. */
+/** Larger tables get an index. Our choice. */
 const SCANNED_MAX = 4;
 const TWO_POW_16 = 65_536;
 
 export class ConnectionTable {
-  /** In the order of their numbers. */
+  /** Sorted by ID. */
   readonly #entries: Entry[] = [];
   #index: { readonly byId: Map<number, Entry>; readonly byEnds: Map<number, Entry> } | undefined;
 
@@ -21,7 +21,7 @@ export class ConnectionTable {
     return this.#entries.length;
   }
 
-  /** In the order of their numbers. */
+  /** Sorted by ID. */
   get entries(): readonly Entry[] {
     return this.#entries;
   }
@@ -32,7 +32,6 @@ export class ConnectionTable {
     return undefined;
   }
 
-  /** The connection between these ends. */
   between(address: number, port: number, localPort: number): Entry | undefined {
     if (this.#index !== undefined) return this.#index.byEnds.get(keyOf(address, port, localPort));
     for (const entry of this.#entries) {
@@ -42,7 +41,7 @@ export class ConnectionTable {
     return undefined;
   }
 
-  /** Adds a connection, whose number is above all others. */
+  /** Adds a connection, whose ID must be the highest. */
   add(entry: Entry): void {
     this.#entries.push(entry);
     if (this.#entries.length > SCANNED_MAX) this.#index ??= { byId: new Map(), byEnds: new Map() };

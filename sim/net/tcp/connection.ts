@@ -1,7 +1,7 @@
 /**
- * One end of a TCP connection as small devices keep it (uIP; A. Dunkels, "Full TCP/IP for 8-bit architectures",
- * MobiSys 2003): one segment in flight, acknowledgements at once and on the back of data where there is some, segments
- * out of order dropped, timeouts by RFC 6298, eight retransmissions and then a reset. No input or output of its own.
+ * One endpoint of a TCP connection, modelled on uIP (A. Dunkels, "Full TCP/IP for 8-bit architectures", MobiSys 2003): one segment in
+ * flight, immediate or piggybacked ACKs, out-of-order segments dropped, RTO per RFC 6298, reset after eight retransmissions. Performs no
+ * I/O itself.
  */
 import type { Closure, ConnectionPort, Peer } from "./connection-port.ts";
 import { type ConnectionState, freshState, type InFlight } from "./connection-state.ts";
@@ -11,13 +11,13 @@ import { nextData, type SegmentSizes, unsentBytes } from "./unsent.ts";
 
 /** Retransmissions of one segment before the connection is reset: UIP_MAXRTX (Contiki-NG, uipopt.h). */
 export const RETRIES_MAX = 8;
-/** The same of a SYN, and of its answer: UIP_MAXSYNRTX. */
+/** Retransmission limit for SYN and SYN-ACK: UIP_MAXSYNRTX. */
 export const SYN_RETRIES_MAX = 5;
-/** Bytes that may be written ahead of what was acknowledged; the window announced is as large. */
+/** Send buffer size; also the advertised window. */
 export const SOCKET_BUFFER_BYTES = 2048;
-/** TIME-WAIT, and FIN-WAIT-2 at the longest: UIP_TIME_WAIT_TIMEOUT is 120 half seconds. */
+/** Duration of TIME-WAIT and limit of FIN-WAIT-2: UIP_TIME_WAIT_TIMEOUT, 120 half seconds. */
 export const TIME_WAIT_US = 60_000_000;
-/** Assumed where a peer announces none, over IPv6: the MTU of 1280 less the headers, 40 and 20 (RFC 9293 §3.7.1). */
+/** Default MSS over IPv6: the MTU of 1280 minus headers of 40 and 20 bytes (RFC 9293 §3.7.1). */
 export const DEFAULT_MSS = 1220;
 
 const NOTHING = new Uint8Array(0);
@@ -27,7 +27,7 @@ export class TcpConnection {
   readonly #peer: Peer;
   readonly #sizes: SegmentSizes;
   readonly #s: ConnectionState;
-  /** The application is being told something: what it asks for meanwhile is sent when it has finished. */
+  /** True during an application callback; output is deferred until it returns. */
   #isTelling = false;
 
   private constructor(sizes: SegmentSizes, peer: Peer, port: ConnectionPort, state: ConnectionState) {
@@ -37,14 +37,14 @@ export class TcpConnection {
     this.#s = state;
   }
 
-  /** Begins a connection: SYN goes out. */
+  /** Active open: sends SYN. */
   static open(sizes: SegmentSizes, initialSequence: number, peer: Peer, port: ConnectionPort): TcpConnection {
     const connection = new TcpConnection(sizes, peer, port, freshState("syn-sent", initialSequence, sizes.longest));
     connection.#launch(FLAG.syn, NOTHING);
     return connection;
   }
 
-  /** Answers a SYN. */
+  /** Passive open: sends SYN-ACK. */
   static accept(
     sizes: SegmentSizes,
     initialSequence: number,
@@ -62,7 +62,7 @@ export class TcpConnection {
     return this.#s;
   }
 
-  /** Queues bytes, which must not change any more, and returns how many the buffer took. */
+  /** Queues bytes and returns how many were accepted. The caller must not modify them. */
   write(bytes: Uint8Array): number {
     const s = this.#s;
     if (s.phase === "closed" || s.isClosing || s.finReceived) return 0;
@@ -91,7 +91,7 @@ export class TcpConnection {
     const flying = s.inFlight;
     if (flying === undefined) return;
     if (flying.retries >= ((flying.flags & FLAG.syn) === 0 ? RETRIES_MAX : SYN_RETRIES_MAX)) {
-      // Beyond what is under way: within the peer's window, whether that has arrived or not.
+      // This sequence number is in the peer's window whether or not the pending segment arrived.
       this.#emit(FLAG.rst | FLAG.ack, NOTHING, seqAdd(s.sendUnacknowledged, lengthOf(flying)));
       this.#fail("timed-out");
       return;
@@ -117,7 +117,7 @@ export class TcpConnection {
       return;
     }
     if (isAck && !isMine) {
-      // Somebody remembers a connection of before a restart: tell them (RFC 9293 §3.5.2).
+      // Half-open connection from before a restart: reset it (RFC 9293 §3.5.2).
       this.#emit(FLAG.rst, NOTHING, segment.ack);
       return;
     }
@@ -137,7 +137,7 @@ export class TcpConnection {
       return;
     }
     if ((segment.flags & FLAG.syn) !== 0) {
-      // Its own SYN again, or a peer that restarted: our acknowledgement tells it which.
+      // Duplicate SYN or restarted peer: our ACK lets the peer distinguish the two.
       this.#emit(s.phase === "syn-received" ? FLAG.syn | FLAG.ack : FLAG.ack, NOTHING);
       return;
     }
@@ -160,20 +160,20 @@ export class TcpConnection {
     this.#output(hasSequence);
   }
 
-  /** Takes what is next in a segment of which `known` bytes came before; what lies ahead is dropped. */
+  /** Accepts in-order data, skipping bytes already received. Drops out-of-order segments. */
   #take(segment: Segment, known: number): void {
     const s = this.#s;
     if (known < 0 || known >= sequenceLength(segment) || s.finReceived) return;
     const bytes = known === 0 ? segment.payload : segment.payload.subarray(known);
     const isLast = (segment.flags & FLAG.fin) !== 0;
     s.receiveNext = seqAdd(s.receiveNext, bytes.length + (isLast ? 1 : 0));
-    // Once this side has closed, nobody reads: what comes is acknowledged and thrown away.
+    // After a local close, incoming data is acknowledged and discarded.
     this.#isTelling = true;
     if (bytes.length > 0 && !s.isClosing) this.#port.data(this.#peer, bytes);
     this.#isTelling = false;
     if (!isLast) return;
     s.finReceived = true;
-    // The peer reads no more either (streams close both ways): what is not on its way yet stays here.
+    // There is no half-close: the peer has stopped reading, so drop unsent data.
     s.unsent = [];
     if (s.isClosing) return;
     this.#isTelling = true;
@@ -195,14 +195,13 @@ export class TcpConnection {
     return true;
   }
 
-  /** Learns what a SYN says. */
   #meet(syn: Segment): void {
     this.#s.receiveNext = seqAdd(syn.seq, 1);
     this.#s.peerMss = syn.mss > 0 ? syn.mss : DEFAULT_MSS;
     this.#s.peerWindow = syn.window;
   }
 
-  /** Sends what may be sent: data, then FIN, or else an acknowledgement if one is due. */
+  /** Sends data if possible, else FIN, else an ACK if one is due. */
   #output(ackDue: boolean): void {
     const s = this.#s;
     if (this.#isTelling || s.phase === "closed") return;
@@ -227,7 +226,7 @@ export class TcpConnection {
     this.#conclude();
   }
 
-  /** The end of the end: the side that closed first waits, lest its last acknowledgement be lost. */
+  /** The side that closed first enters TIME-WAIT in case its last ACK is lost. */
   #conclude(): void {
     const s = this.#s;
     if (s.phase !== "open" || !s.finAcknowledged) return;
@@ -246,7 +245,7 @@ export class TcpConnection {
     this.#port.setTimer(this.#peer, this.#s.rto.timeoutUs);
   }
 
-  /** @param seq the sequence number; without it, that of the segment in flight or, for a bare acknowledgement, the next */
+  /** @param seq defaults to that of the segment in flight or, for a pure ACK, the next one */
   #emit(flags: number, payload: Uint8Array, seq?: number): void {
     const s = this.#s;
     const isBare = payload.length === 0 && (flags & (FLAG.syn | FLAG.fin | FLAG.rst)) === 0;

@@ -1,10 +1,10 @@
-/** How long TCP waits for an acknowledgement: RFC 6298. */
+/** TCP retransmission timeout (RTO), RFC 6298. */
 
 /** §2.4: the timeout is never below one second. */
 export const RTO_MIN_US = 1_000_000;
-/** §2.1: before anything was measured. */
+/** §2.1: before the first RTT sample. */
 export const RTO_INITIAL_US = 1_000_000;
-/** §5.7: after a handshake whose SYN had to be repeated. */
+/** §5.7: after a retransmitted SYN. */
 export const RTO_AFTER_LOST_SYN_US = 3_000_000;
 /** §2.5: an upper bound of at least 60 s may be set. */
 export const RTO_MAX_US = 60_000_000;
@@ -15,7 +15,7 @@ const K = 4;
 const GRANULARITY_US = 1;
 
 export interface RtoState {
-  /** −1: nothing measured yet. */
+  /** SRTT; −1 before the first sample. */
   readonly smoothedUs: number;
   readonly variationUs: number;
   readonly timeoutUs: number;
@@ -23,7 +23,7 @@ export interface RtoState {
 
 export const INITIAL_RTO: RtoState = { smoothedUs: -1, variationUs: 0, timeoutUs: RTO_INITIAL_US };
 
-/** After a round trip was measured, on a segment that was sent once only (Karn's algorithm, §3). */
+/** Updates the RTO from the RTT of a segment that was not retransmitted (Karn's algorithm, §3). */
 export function measured({ smoothedUs, variationUs }: RtoState, roundTripUs: number): RtoState {
   const isFirst = smoothedUs < 0;
   const variation = isFirst ? roundTripUs / 2 : (1 - BETA) * variationUs + BETA * Math.abs(smoothedUs - roundTripUs);
@@ -36,12 +36,12 @@ export function measured({ smoothedUs, variationUs }: RtoState, roundTripUs: num
   };
 }
 
-/** §5.5: after a timeout it doubles, and stays so until a round trip is measured. */
+/** §5.5: doubles the RTO after a timeout, until the next RTT sample. */
 export function backedOff(state: RtoState): RtoState {
   return { ...state, timeoutUs: Math.min(RTO_MAX_US, state.timeoutUs * 2) };
 }
 
-/** §5.7: the handshake succeeded, but its SYN had been repeated. */
+/** §5.7: the RTO after a handshake with a retransmitted SYN. */
 export function afterLostSyn(state: RtoState): RtoState {
   return { ...state, timeoutUs: Math.max(RTO_AFTER_LOST_SYN_US, state.timeoutUs) };
 }

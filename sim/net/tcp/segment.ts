@@ -1,4 +1,4 @@
-/** TCP segments and their bytes (RFC 9293 §3.1) over IPv6. */
+/** TCP segment codec (RFC 9293 §3.1) for IPv6. */
 
 import { arenaBytes } from "../../base/arena.ts";
 import { FaultError } from "../../base/errors.ts";
@@ -14,20 +14,20 @@ export interface Segment {
   readonly ack: number;
   /** Sum of {@link FLAG}s. */
   readonly flags: number;
-  /** Bytes that the sender is ready to take. */
+  /** Advertised receive window, bytes. */
   readonly window: number;
-  /** The maximum segment size that the sender announces (in SYN segments only), or 0. */
+  /** MSS option (SYN only), or 0. */
   readonly mss: number;
   readonly payload: Uint8Array;
 }
 
-/** Bytes that do not decode to a segment. */
+/** A malformed segment. */
 export class TcpError extends FaultError<"truncated" | "bad-checksum"> {
   override readonly name = "TcpError";
 }
 
 export const HEADER_BYTES = 20;
-/** The option that announces the maximum segment size: kind 2, length 4 (RFC 9293 §3.2). */
+/** MSS option (RFC 9293 §3.2). */
 const MSS_OPTION = { kind: 2, length: 4 };
 const END_OF_OPTIONS = 0;
 const NO_OPERATION = 1;
@@ -35,7 +35,7 @@ const CHECKSUM_AT = 16;
 const FLAGS_MASK = 0x3f;
 const TWO_POW_16 = 65_536;
 
-/** The bytes of a segment: 20 of header (24 with an announced segment size) and the payload. */
+/** Encodes a segment: a 20-byte header (24 with the MSS option) and the payload. */
 export function encodeSegment(segment: Segment, source: number, destination: number): Uint8Array {
   const headerBytes = HEADER_BYTES + (segment.mss > 0 ? MSS_OPTION.length : 0);
   const bytes = arenaBytes(headerBytes + segment.payload.length);
@@ -58,18 +58,18 @@ export function encodeSegment(segment: Segment, source: number, destination: num
 }
 
 /**
- * The segment that bytes hold; its payload is a view of them.
+ * Decodes a segment; the payload is a view of `bytes`.
  * @throws TcpError and nothing else
  */
 export function decodeSegment(bytes: Uint8Array, source: number, destination: number): Segment {
-  // With the checksum in its place, the whole sums up to all ones.
+  // A valid segment, checksum included, sums to all ones.
   if (bytes.length >= HEADER_BYTES && checksum(bytes, source, destination) !== 0)
     throw new TcpError("bad-checksum", "A segment's checksum is wrong.");
   return lookAtSegment(bytes);
 }
 
 /**
- * The same without a look at the checksum, for those who do not know the addresses that it covers.
+ * Decodes without verifying the checksum, for callers that lack the IP addresses.
  * @throws TcpError and nothing else
  */
 export function lookAtSegment(bytes: Uint8Array): Segment {
@@ -89,7 +89,7 @@ export function lookAtSegment(bytes: Uint8Array): Segment {
   };
 }
 
-/** Sequence numbers that a segment takes: one for each byte, one for SYN and one for FIN. */
+/** SEG.LEN: payload bytes, plus one each for SYN and FIN. */
 export function sequenceLength({ flags, payload }: Segment): number {
   return payload.length + ((flags & FLAG.syn) === 0 ? 0 : 1) + ((flags & FLAG.fin) === 0 ? 0 : 1);
 }
@@ -99,12 +99,12 @@ export function seqAdd(seq: number, count: number): number {
   return (seq + count) >>> 0;
 }
 
-/** How far `a` lies after `b`, −2^31…2^31 − 1. */
+/** Signed distance `a` − `b`, −2^31…2^31 − 1. */
 export function seqDiff(a: number, b: number): number {
   return (a - b) | 0;
 }
 
-/** Big-endian; higher bits of the value are left out. */
+/** Writes the low 16 bits, big-endian. */
 function put16(bytes: Uint8Array, at: number, value: number): void {
   bytes[at] = value >>> 8;
   bytes[at + 1] = value;

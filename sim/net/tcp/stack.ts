@@ -1,4 +1,4 @@
-/** The TCP of one node: its ports, its connections, and which segment belongs to which. */
+/** A node's TCP stack: listening ports, connections and segment demultiplexing. */
 import { unless } from "../../base/errors.ts";
 import { TcpConnection } from "./connection.ts";
 import { type Closure, type ConnectionPort, NO_TIMER, type Peer } from "./connection-port.ts";
@@ -16,33 +16,35 @@ import {
 } from "./segment.ts";
 import type { SegmentSizes } from "./unsent.ts";
 
-/** What stacks ask of the world: one for all of them, since they say whose they are. */
+/** Simulator services and application callbacks, shared by the stacks of all nodes. */
 export interface TcpWorld {
   clockUs(node: number): number;
-  /** A draw in [0, 1) from the node's stream. */
+  /** Uniform in [0, 1) from the node's RNG stream. */
   random(node: number): number;
   /** Sends a TCP segment (header and data, checksum computed) as the payload of an IPv6 packet. */
   sendDatagram(node: number, to: number, bytes: Uint8Array): void;
-  /** A node has sent what will be acknowledged, or all has been. */
+  /** Signals whether the node is waiting for an ACK. */
   expectAnswer(node: number, isExpected: boolean): void;
-  /** (Re)starts the timer of connection `id`. @param timer what was returned for it before, or −1 */
+  /**
+   * (Re)starts the timer of connection `id`.
+   * @param timer the previous handle, or −1
+   */
   setTimer(node: number, id: number, delayUs: number, timer: number): number;
   cancelTimer(node: number, id: number, timer: number): void;
-  /** A connection stands; `incoming` where the peer asked for it. */
+  /** A connection is established; `incoming` for a passive open. */
   opened(node: number, id: number, incoming: boolean): void;
   data(node: number, id: number, bytes: Uint8Array): void;
   writable(node: number, id: number): void;
-  /** A connection ended; never said after {@link TcpStack.close}. */
+  /** A connection ended. Not called after {@link TcpStack.close}. */
   closed(node: number, id: number, why: Closure): void;
 }
 
 export interface TcpOptions {
-  /** Whose stack it is. */
   readonly node: number;
   /** Short address of the node. */
   readonly address: number;
   readonly sizes: SegmentSizes;
-  /** Connections at once, those that wait in TIME-WAIT included; a further SYN is answered with RST. */
+  /** Connection limit, including TIME-WAIT; further SYNs get RST. */
   readonly connectionsMax: number;
 }
 
@@ -51,10 +53,7 @@ const FIRST_PORT = 49_152;
 const PORTS = 16_384;
 const TWO_POW_32 = 4_294_967_296;
 
-/**
- * The segment that bytes were made from, remembered with them: they never change, so that a node which they reach whole need not
- * decode them again. See `packet-memo.ts`.
- */
+/** Caches the segment on its immutable encoded bytes, so that a receiver of the same array skips decoding. See `packet-memo.ts`. */
 const SEGMENT = Symbol("segment");
 
 type Remembering = Uint8Array & { [SEGMENT]?: Segment };
@@ -73,7 +72,7 @@ export class TcpStack implements ConnectionPort {
     this.#world = world;
   }
 
-  /** Connections that are not over. */
+  /** Number of connections not yet closed. */
   get size(): number {
     return this.#connections.size;
   }
@@ -83,7 +82,7 @@ export class TcpStack implements ConnectionPort {
     if (!this.#listening.includes(port)) this.#listening.push(port);
   }
 
-  /** Begins a connection and returns its number, or `undefined` where there is no room for one more. */
+  /** Opens a connection and returns its ID, or `undefined` at the connection limit. */
   open(toAddress: number, port: number): number | undefined {
     if (this.#connections.size >= this.#options.connectionsMax) return undefined;
     const localPort = this.#ephemeralPort(toAddress, port);
@@ -93,12 +92,12 @@ export class TcpStack implements ConnectionPort {
     return peer.id;
   }
 
-  /** Queues bytes, which must not change any more, and returns how many were taken; `writable` follows a short write. */
+  /** Queues bytes, which must not be modified, and returns how many were accepted; `writable` follows a short write. */
   write(id: number, bytes: Uint8Array): number {
     return this.#connections.byId(id)?.connection.write(bytes) ?? 0;
   }
 
-  /** Closes both ways once what was written is acknowledged. Nothing more is said about the connection. */
+  /** Closes both directions once all data is acknowledged. No further callbacks follow. */
   close(id: number): void {
     const entry = this.#connections.byId(id);
     if (entry === undefined) return;
@@ -106,7 +105,7 @@ export class TcpStack implements ConnectionPort {
     this.#tidy(entry);
   }
 
-  /** A TCP segment came. */
+  /** Handles a received segment. */
   onDatagram(from: number, bytes: Uint8Array): void {
     const segment =
       (bytes as Remembering)[SEGMENT] ?? unless([TcpError], () => decodeSegment(bytes, from, this.#options.address));
@@ -130,12 +129,12 @@ export class TcpStack implements ConnectionPort {
     this.#tidy(entry);
   }
 
-  /** The node is gone, and all its connections with it: their timers are stopped. */
+  /** Cancels all connection timers when the node goes down. */
   stopTimers(): void {
     for (const { peer } of this.#connections.entries) this.cancelTimer(peer);
   }
 
-  /** What its connections do, see {@link ConnectionPort}. */
+  /** {@link ConnectionPort} implementation. */
   clockUs(): number {
     return this.#world.clockUs(this.#options.node);
   }
@@ -170,7 +169,7 @@ export class TcpStack implements ConnectionPort {
     this.#world.closed(this.#options.node, id, why);
   }
 
-  /** A segment of no connection: a SYN for an open port begins one, anything else is reset (RFC 9293 §3.10.7.1). */
+  /** Handles a segment with no connection: accepts a SYN to a listening port, resets anything else (RFC 9293 §3.10.7.1). */
   #meet(from: number, segment: Segment): void {
     if ((segment.flags & FLAG.rst) !== 0) return;
     const isSyn = (segment.flags & (FLAG.syn | FLAG.ack)) === FLAG.syn;
@@ -225,7 +224,7 @@ export class TcpStack implements ConnectionPort {
     return Math.floor(this.#world.random(this.#options.node) * TWO_POW_32);
   }
 
-  /** Counts on from a random port, so that a node that restarts is not taken for its former self. */
+  /** Starts at a random port, so that a rebooted node does not reuse its old connections' ports. */
   #ephemeralPort(address: number, port: number): number {
     if (this.#nextPort < 0) this.#nextPort = Math.floor(this.#world.random(this.#options.node) * PORTS);
     let localPort: number;
@@ -237,7 +236,7 @@ export class TcpStack implements ConnectionPort {
   }
 }
 
-/** A SYN beyond what a connection in TIME-WAIT has seen begins a new one (RFC 9293 §3.6.1). */
+/** A SYN with a higher sequence number reopens a connection in TIME-WAIT (RFC 9293 §3.6.1). */
 function isNewcomer({ phase, receiveNext }: Readonly<ConnectionState>, { flags, seq }: Segment): boolean {
   return phase === "time-wait" && (flags & (FLAG.syn | FLAG.ack)) === FLAG.syn && seqDiff(seq, receiveNext) > 0;
 }

@@ -1,16 +1,16 @@
-/** Bytes written to a connection and not yet sent, and how many the next segment takes. */
+/** TCP send buffer and its segmentation. */
 
 import { arenaBytes } from "../../base/arena.ts";
 import { joinedBytes } from "../../base/bytes.ts";
 
-/** The writes, in order; their bytes do not change any more. */
+/** Unsent writes in order; their bytes are immutable. */
 export type Unsent = readonly Uint8Array[];
 
-/** Bytes of data that segments carry. */
+/** Segment payload limits, bytes. */
 export interface SegmentSizes {
-  /** At most. */
+  /** The MSS. */
   readonly longest: number;
-  /** Without being cut into fragments. */
+  /** The largest payload that needs no fragmentation. */
   readonly framed: number;
 }
 
@@ -21,9 +21,8 @@ export function unsentBytes(unsent: Unsent): number {
 }
 
 /**
- * The data of the next segment, and what is left. Writes share a segment as far as one frame carries it; only what is longer
- * by itself travels in fragments, since any lost fragment costs the whole segment. (Contiki-NG's MQTT client gives each
- * message segments of its own.)
+ * Returns the next segment's payload and the remaining buffer. Writes are coalesced up to one frame. Only a longer single write is
+ * fragmented, since one lost fragment loses the segment. (Contiki-NG's MQTT client never coalesces messages.)
  */
 export function nextData(unsent: Unsent, { longest, framed }: SegmentSizes): readonly [Uint8Array, Unsent] {
   const most = Math.min(longest, Math.max(unsent[0].length, framed));

@@ -1,9 +1,8 @@
-/** How long clients wait before they try again. */
+/** Exponential back-off for client reconnection. */
 
 /**
- * The delay before the next attempt, µs: it doubles from the shortest to the longest with every attempt that failed. Half of it
- * is random, so that nodes do not come back all at once.
- * @param attempts that have failed before
+ * Delay before the next attempt, µs. Doubles with each failure from `minUs` to `maxUs`; half is random jitter, to desynchronise nodes.
+ * @param attempts failures so far
  * @param draw in [0, 1)
  */
 export function backoffUs(attempts: number, minUs: number, maxUs: number, draw: number): number {

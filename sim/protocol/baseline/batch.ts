@@ -1,4 +1,4 @@
-/** Readings that wait to travel together: what the setting means to a protocol and to its reader. */
+/** The `batch` setting, which sends several readings in one message. */
 
 import { isSymbolic } from "../../base/symbols.ts";
 import { US_PER_S } from "../../base/units.ts";
@@ -6,12 +6,12 @@ import { type ProtocolContext, ProtocolSettingError, type SignOfLife } from "../
 import { BATCH_BYTES_MAX, tellsTime } from "./payload.ts";
 import { formOf, type PayloadChoice } from "./written-as.ts";
 
-/** As the setting says it: `off`, or the age of the oldest reading at which a batch goes, µs. */
+/** `off`, or the age of the oldest reading at which a batch is sent, µs. */
 export type Batch = "off" | number;
 
 /**
- * @returns `undefined` where each reading goes at once
- * @throws ProtocolSettingError where readings are to travel together that say nothing of their time
+ * The batching delay, or `undefined` if batching is off.
+ * @throws ProtocolSettingError if batching is on and the payload has no timestamp
  */
 export function batchUs({
   batch,
@@ -29,14 +29,14 @@ export function batchUs({
   return batch === "off" ? undefined : batch;
 }
 
-/** How long a living node that sends every sample may be silent: batches follow each other within twice their time. */
+/** Longest gap between messages of a node that sends every sample: twice the batching delay. */
 export function everySampleSign(batch: Batch): SignOfLife {
   return { everyUs: batch === "off" ? "sample" : 2 * batch, carriedBy: "messages" };
 }
 
 /**
- * A sentence or two where readings wait.
- * @param room what a batch holds: as soon as it is full, it goes
+ * Describes batching for the user.
+ * @param room capacity at which a batch is sent early
  */
 export function batchNotes(
   batch: Batch,

@@ -1,4 +1,4 @@
-/** The rivals of Resonance that a scenario can name. A new one needs a file and a line here. */
+/** Registry of baseline protocols by scenario name. A new one needs a file and a line here. */
 import { bluetoothMesh } from "./bluetooth-mesh/bluetooth-mesh.ts";
 import { coap } from "./coap/coap.ts";
 import { deadband } from "./deadband.ts";

@@ -1,4 +1,4 @@
-/** Which nodes of a mesh do something special: named in the scenario, or a share of all, drawn by chance. */
+/** A setting that selects nodes for a role: by name, or as a random fraction of all nodes. */
 import { deriveKey, type Key, keyOf, uniform } from "../../base/chance.ts";
 import { setting, type Value } from "../../base/parameters.ts";
 
@@ -29,8 +29,8 @@ export function chosenNodes<const D extends string>(doc: string, usual: D, sourc
 export type ChosenNodes = Value<ReturnType<typeof chosenNodes>>;
 
 /**
- * What each node is, or `undefined` where it is nothing special: what names it, else what the draw falls on.
- * @param choices in the order in which shares are dealt out; their sum is at most 1
+ * Returns a function that gives a node's role, or `undefined`. Explicit names take precedence over the random draw.
+ * @param choices in allocation order; fractions sum to at most 1
  */
 export function choiceOf<N extends string>(
   choices: { readonly [name in N]: ChosenNodes },

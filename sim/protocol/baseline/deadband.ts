@@ -1,4 +1,4 @@
-/** Report by exception: a sample is sent when it differs enough from the last one sent. */
+/** `deadband` (send-on-delta): sends a sample when it differs enough from the last one sent. */
 
 import { describe } from "../../base/parameters.ts";
 import { FORWARDING_FACTS } from "../mesh/facts.ts";

@@ -1,4 +1,4 @@
-/** What people write to one node: when it is sent, and what becomes of it. */
+/** Direct text messages from users to one node: settings, traffic source and counters. */
 import type { Key } from "../../base/chance.ts";
 import { describe, setting, type Values } from "../../base/parameters.ts";
 import type { Host, PlainData } from "../../host.ts";
@@ -8,7 +8,7 @@ import { Recurrence, randomGap } from "./recurrence.ts";
 
 const OWN = "own choice: user messages are not part of a comparison unless requested";
 
-/** Settings that all meshes have alike. */
+/** Settings shared by all mesh protocols. */
 export const MESSAGE_PARAMETERS = describe({
   to: { type: "text", names: "node", optional: true, doc: "The node that the messages are for." },
   from: chosenNodes("Nodes at which users write them.", "100 %", OWN),
@@ -42,7 +42,7 @@ export const MESSAGE_FACTS = {
 } as const;
 
 const US_PER_S = 1e6;
-/** Own choice: who writes more before the first is answered learns nothing of the oldest. */
+/** Our choice: beyond this many unacknowledged messages, the oldest is forgotten. */
 const AWAITED_MAX = 8;
 
 interface MessagesState {
@@ -54,10 +54,10 @@ export class Messages {
   readonly #host: Host;
   readonly #recurrence: Recurrence;
   readonly #bytes: number;
-  /** By the number that its answer names: when each was sent, µs. The oldest first. */
+  /** Send time by ACK ID, µs; oldest first. */
   readonly #awaited: Map<number, number>;
 
-  /** @param timer the node's timer that is left to it */
+  /** @param timer ID of the node timer reserved for this source */
   constructor(host: Host, timer: number, everyUs: number, bytes: number, state?: PlainData) {
     const saved = state as unknown as MessagesState | undefined;
     this.#host = host;
@@ -70,7 +70,7 @@ export class Messages {
     this.#recurrence.start(randomGap);
   }
 
-  /** The text that is due, if it is time. It begins with the time, so that the record can tell how long it took. */
+  /** Returns the next text if one is due. It starts with the send time, for measuring latency. */
   onTimer(): Uint8Array | undefined {
     if (!this.#recurrence.isDue()) return undefined;
     this.#recurrence.restart(randomGap(this.#host.random()));
@@ -80,13 +80,13 @@ export class Messages {
     return text;
   }
 
-  /** It was sent. @param answer the number that its answer will name */
+  /** Records a sent message by the ID that its ACK will carry. */
   awaits(answer: number): void {
     this.#awaited.set(answer, this.#host.clockUs());
     if (this.#awaited.size > AWAITED_MAX) this.#awaited.delete(this.#awaited.keys().next().value!);
   }
 
-  /** An answer has come, maybe to something else. */
+  /** Handles an ACK; ignores unknown IDs. */
   answered(answer: number): void {
     const sentUs = this.#awaited.get(answer);
     if (sentUs === undefined) return;
@@ -99,13 +99,13 @@ export class Messages {
   }
 }
 
-/** A text has come to the node that it was for. */
+/** Records the arrival and latency of a text at its destination. */
 export function noteArrival(host: Host, text: Uint8Array): void {
   const sentUs = new DataView(text.buffer, text.byteOffset, text.length).getFloat64(0);
   host.note("message-arrived", Math.max(0, host.clockUs() - sentUs) / US_PER_S);
 }
 
-/** How a network's nodes write to one of them. */
+/** Direct-message traffic of a network. */
 export interface Correspondence {
   readonly to: string;
   readonly everyUs: number;
@@ -113,7 +113,10 @@ export interface Correspondence {
   readonly writes: (node: string) => boolean;
 }
 
-/** @throws ProtocolSettingError where messages are asked for, but nobody is named who gets them, or nobody ever writes them */
+/**
+ * Resolves the settings; `undefined` if there is no such traffic.
+ * @throws ProtocolSettingError if only one of `to` and `every` is set
+ */
 export function correspondenceOf(
   { to, from, every, bytes }: MessageSettings,
   networkKey: Key | undefined,

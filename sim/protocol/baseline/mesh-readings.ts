@@ -1,19 +1,18 @@
-/** The readings that a node of a mesh reports: which, when by the clock, and with which stamp of whole seconds. */
+/** Periodic reporting timer and whole-second timestamps of a mesh node. */
 import type { Host, PlainData, SampleBlock } from "../../host.ts";
 import { timeOfDayUs } from "../mesh/time-stamps.ts";
 import { ReadingChoice } from "./reading-choice.ts";
 import { Recurrence } from "./recurrence.ts";
 import type { Reporting } from "./report-settings.ts";
 
-/** The timer that a node leaves to its readings. */
+/** ID of the node timer reserved for reporting. */
 export const REPORT_TIMER = 2;
 const US_PER_S = 1e6;
 
-/** As plain data. */
 export type ReadingsState = {
-  /** Of the last reading, seconds since the Unix epoch. */
+  /** Timestamp of the last reading, Unix seconds. */
   readonly lastStampS: number;
-  /** The last stamp before its memory was lost: two readings never have the same. */
+  /** Last timestamp before a memory loss, so that timestamps stay unique. */
   readonly usedStampS?: number;
   readonly choice: PlainData;
   readonly clock: PlainData;
@@ -23,12 +22,12 @@ export class MeshReadings {
   readonly choice: ReadingChoice;
   readonly #host: Host;
   readonly #isByClock: boolean;
-  /** When the next reading is due, whatever it says. */
+  /** Forces the next report regardless of value. */
   readonly #clock: Recurrence | undefined;
   readonly #usedStampS: number;
   #lastStampS: number;
 
-  /** @param scaledUs what becomes of the longest silence at present; left out: it stays */
+  /** @param scaledUs scales the maximum report interval to current conditions */
   constructor(host: Host, { filter, silenceUs }: Reporting, saved?: ReadingsState, scaledUs = (us: number) => us) {
     this.choice = new ReadingChoice(filter, saved?.choice);
     this.#host = host;
@@ -43,10 +42,10 @@ export class MeshReadings {
     if (this.#lastStampS > 0) this.#clock?.start();
   }
 
-  /** A reading that is due is reported. Returns its stamp, seconds since the Unix epoch. */
+  /** Marks a due reading as reported and returns its timestamp, Unix seconds. */
   report(block: SampleBlock, index: number, takenAtUs: number): number {
     this.choice.reported(block, index);
-    // Nodes that boot together report their first readings together, and after that no more.
+    // Desynchronise nodes that boot together after their first report.
     if (this.#lastStampS === 0) this.#clock?.restart(this.#host.random());
     else if (this.#isByClock) this.#clock?.keepPace();
     else this.#clock?.restart();

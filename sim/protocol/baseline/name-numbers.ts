@@ -1,22 +1,25 @@
-/** Numbers that stand for names on the air. A node's number follows from its name, so that it is the same in whatever order nodes boot. */
+/** Maps names to numeric IDs for use on the air. IDs are hashed from names, so they do not depend on boot order. */
 import { deriveKey, keyOf, uniform } from "../../base/chance.ts";
 
-/** Any fixed key spreads names over numbers. */
+/** Any fixed hash key works. */
 const KEY = keyOf("mqtt-sn", "encoder");
 
 export class NameNumbers {
   readonly #highest: number;
   readonly #nameOf = new Map<number, string>();
 
-  /** @param highest numbers lie between 1 and this */
+  /** @param highest IDs run from 1 to this */
   constructor(highest: number) {
     this.#highest = highest;
   }
 
-  /** The number of a name. @param saved the one that it had before, where its node goes on from a snapshot */
+  /**
+   * Returns a name's ID.
+   * @param saved the previous ID, when restoring a snapshot
+   */
   numberFor(name: string, saved?: number): number {
     let number = saved ?? 1 + Math.floor(uniform(deriveKey(KEY, name), 0) * this.#highest);
-    // Two names that fall together: the next free number is taken.
+    // Resolve collisions by linear probing.
     while (saved === undefined && (this.#nameOf.get(number) ?? name) !== name) number = (number % this.#highest) + 1;
     this.#nameOf.set(number, name);
     return number;

@@ -1,11 +1,11 @@
-/** Whether a reading is newer than what is known of its origin. */
+/** Ordering and recovery of reading timestamps at a receiver. */
 
-/** Own choice: clocks that are off by 20 ppm are that far apart after a year. */
+/** Our choice: the skew after a year at 20 ppm. */
 const CLOCKS_APART_MS = 10 * 60 * 1000;
 
 /**
- * A time that is still to come was misread, or made up: whatever comes after it is news, or nothing would ever be again.
- * @param newestMs the time of the newest reading known, ms since the Unix epoch
+ * Whether a reading supersedes its origin's newest. If the stored timestamp is in the future, it is bogus and older ones are accepted too.
+ * @param newestMs timestamp of the newest reading, Unix ms
  * @param nowUs the receiver's clock
  */
 export function isNews(timestampMs: number, newestMs: number, nowUs: number): boolean {

@@ -1,18 +1,18 @@
-/** The payload of a message: a sample in one of five forms. */
+/** Payload codec for sensor samples (numbers, texts or several quantities) in five forms. */
 import { writtenDigits } from "../../base/digits.ts";
 import { utf8Bytes } from "../../base/utf8.ts";
 import type { SampleForm } from "./sample-form.ts";
 
-/** A batch goes as soon as it is as long as this: it then takes six frames of IEEE 802.15.4, and a node queues eight. */
+/** A batch is sent on reaching this size: six IEEE 802.15.4 frames, of the eight that a node can queue. */
 export const BATCH_BYTES_MAX = 512;
 
 /**
- * `json`: {"sensor_id":…,"timestamp":…,"value":…,"unit":…} as telemetry is usually published;
- * `compact`: {"t":…,"v":…}, the sender being known by its topic;
- * `value`: the bare number, as Home Assistant takes it; when it was measured is not said;
- * `binary`: 6 bytes of time (ms, big-endian) and the value as a big-endian float32, 10 bytes;
- * `float`: the last 4 bytes of these; when it was measured is not said.
- * Texts and several quantities at once stand in the place of the number: see `sample-form.ts`.
+ * `json`: {"sensor_id":…,"timestamp":…,"value":…,"unit":…}, typical telemetry;
+ * `compact`: {"t":…,"v":…}, with the sender identified by the topic;
+ * `value`: the bare number, as in Home Assistant, without a timestamp;
+ * `binary`: 6 bytes of time (ms) and a float32, both big-endian;
+ * `float`: the float32 alone.
+ * Texts and multi-quantity samples replace the number: see {@link SampleCodec}.
  */
 export type PayloadForm = "json" | "compact" | "value" | "binary" | "float";
 
@@ -20,21 +20,20 @@ export type PayloadForm = "json" | "compact" | "value" | "binary" | "float";
 export type Reading = {
   readonly origin: string;
   readonly timestampMs: number;
-  /** Where it is no single reading, the number that stands for it. */
+  /** For texts and multi-quantity samples, the sample's ID. */
   readonly value: number;
 };
 
-/** How readings are written. */
 export interface PayloadFormat {
   readonly form: PayloadForm;
-  /** Digits after the point that texts keep; left out: see {@link writtenDigits}. */
+  /** Decimal places in text forms; for the default see {@link writtenDigits}. */
   readonly decimals?: number | undefined;
   readonly unit: string;
-  /** Where samples are no single readings. */
+  /** Set for texts and multi-quantity samples. */
   readonly samples?: SampleForm | undefined;
 }
 
-/** What a JSON payload was written from, remembered with it: it never changes. */
+/** Caches the source object on an immutable JSON payload, to skip parsing. */
 const WRITTEN = Symbol("written");
 
 type Remembering = Uint8Array & { [WRITTEN]?: object };
@@ -44,7 +43,7 @@ const TIME_BYTES = 6;
 const FLOAT_BYTES = 4;
 const TWO_POW_32 = 4_294_967_296;
 
-/** One reading as it is; several as an array, or one behind the other where they are binary. */
+/** Encodes readings; several become a JSON array or are concatenated in binary. */
 export function encodeReadings(readings: readonly Reading[], format: PayloadFormat): Uint8Array {
   const { form, samples } = format;
   if (form === "binary") return encodeBinary(readings, samples);
@@ -62,12 +61,12 @@ function encodeAlone(value: number, format: PayloadFormat): Uint8Array {
   return isText ? utf8Bytes(String(writtenDigits(value, format.decimals))) : encodeFloat(value);
 }
 
-/** Whether payloads of this form say when a reading was taken. */
+/** Whether this form carries a timestamp. */
 export function tellsTime(form: PayloadForm): boolean {
   return form !== "value" && form !== "float";
 }
 
-/** What a payload says of a value, where it does not say the time: see {@link Host.stampOf}. */
+/** The value that a receiver decodes from a payload without timestamp; see {@link Host.stampOf}. */
 export function saidWithoutTime(value: number, format: PayloadFormat): number | undefined {
   if (tellsTime(format.form)) return undefined;
   if (format.samples !== undefined)
@@ -75,7 +74,7 @@ export function saidWithoutTime(value: number, format: PayloadFormat): number | 
   return format.form === "float" ? Math.fround(value) : writtenDigits(value, format.decimals);
 }
 
-/** What JSON says of a reading, and nothing that JSON cannot say, such as −0. */
+/** The JSON fields of a reading; `+ 0` turns −0, which JSON lacks, into 0. */
 function fieldsOf({ origin, timestampMs, value }: Reading, format: PayloadFormat): object {
   const { form, unit, samples } = format;
   if (form !== "json")
@@ -88,12 +87,12 @@ function fieldsOf({ origin, timestampMs, value }: Reading, format: PayloadFormat
   };
 }
 
-/** When a bare value of that sender is from, ms. */
+/** Looks up the timestamp of a sender's bare value, ms. */
 type StampOf = (sender: string, value: number) => number;
 
 /**
- * The readings that a payload holds, or `undefined` where it does not hold readings alone. Never throws.
- * @param sender whose topic the message came on; JSON's `sensor_id` speaks for itself
+ * Decodes a payload; `undefined` if any part is malformed. Never throws.
+ * @param sender derived from the topic; JSON's `sensor_id` takes precedence
  */
 export function decodeReadings(
   payload: Uint8Array,

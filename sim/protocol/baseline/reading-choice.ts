@@ -1,12 +1,12 @@
-/** Which readings a node of a mesh reports: by the clock, or those that say something new. */
+/** Selection of the readings to report: periodic or on change. */
 import type { Codeword } from "../../base/encoder.ts";
 import type { PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
 import { isNews, type NewsRule } from "../mesh/semantic-filter.ts";
 
-/** What makes a reading worth a message: a `ReportRule` with a deadband, or a {@link MeaningFilter}. */
+/** Change detector: a `ReportRule` with a deadband, or a {@link SemanticChangeFilter}. */
 export interface NewsFilter {
-  /** Whether the reading says something new. Pure. */
+  /** Whether the reading has changed enough to report. Pure. */
   isDue(value: number, label: number): boolean;
   /** See {@link Comparing.compare}. */
   compare(value: number, label: number): Comparison | undefined;
@@ -14,7 +14,7 @@ export interface NewsFilter {
   snapshot(): PlainData;
 }
 
-/** News is a value whose meaning is far enough from that of the last one reported: Resonance's filter. */
+/** Resonance's filter: passes a value whose embedding is far enough from the last one reported. */
 export class MeaningFilter implements NewsFilter {
   readonly #rule: NewsRule;
   #last: Codeword | undefined;
@@ -48,10 +48,10 @@ type ChoiceState = {
 
 export class ReadingChoice {
   readonly #filter: NewsFilter | undefined;
-  /** Whether the next reading is due, whatever it says. */
+  /** Whether the next reading is due regardless of value. */
   #isAwaited: boolean;
 
-  /** @param filter given what its snapshot was; without one, readings are due when the clock strikes, and only then */
+  /** @param filter builds the filter from its snapshot; without one, only {@link forceNext} makes a reading due */
   constructor(filter: ((state?: PlainData) => NewsFilter) | undefined, state?: PlainData) {
     const saved = state as ChoiceState | undefined;
     this.#filter = filter?.(saved?.filter);
@@ -80,7 +80,7 @@ export class ReadingChoice {
     this.#filter?.published(values[index], labels[index]);
   }
 
-  /** The next reading is due, whatever it says. Whoever calls this has the samples scanned again. */
+  /** Makes the next reading due regardless of value. The caller must rescan the samples. */
   strike(): void {
     this.#isAwaited = true;
   }

@@ -1,4 +1,4 @@
-/** Something that a node does again and again, at intervals that may grow while it waits. */
+/** A periodic timer whose interval may grow while it is running. */
 import { exponentialFromUniform } from "../../base/maths.ts";
 import type { Host, PlainData } from "../../host.ts";
 
@@ -7,7 +7,10 @@ type RecurrenceState = {
   readonly share: number;
 };
 
-/** The time between two things that come at random, in units of the mean. @param draw in [0, 1) */
+/**
+ * Exponential inter-arrival time with mean 1.
+ * @param draw in [0, 1)
+ */
 export function randomGap(draw: number): number {
   return exponentialFromUniform(draw, 1);
 }
@@ -17,10 +20,10 @@ export class Recurrence {
   readonly #timer: number;
   readonly #intervalUs: () => number;
   #sinceUs: number;
-  /** Of an interval, until it is due: a node that boots is somewhere within its first one. */
+  /** Length of the current wait as a fraction of the interval; random after boot. */
   #share: number;
 
-  /** @param timer the node's timer that is left to it */
+  /** @param timer ID of the node timer to use */
   constructor(host: Host, timer: number, intervalUs: () => number, state?: PlainData) {
     const saved = state as RecurrenceState | undefined;
     this.#host = host;
@@ -31,32 +34,32 @@ export class Recurrence {
   }
 
   /**
-   * The node boots. Nodes that boot together do not speak together.
-   * @param shareOf how much of an interval it is until the first time, by a draw in [0, 1); left out: the draw itself
+   * Starts at boot with a random offset, to desynchronise nodes.
+   * @param shareOf maps a draw in [0, 1) to the first wait, in intervals
    */
   start(shareOf = (draw: number) => draw): void {
     if (this.#share === 0) this.restart(shareOf(this.#host.random()));
     else this.#wait();
   }
 
-  /** The timer has fired: whether it is time, or the interval has grown meanwhile. */
+  /** Call on expiry. Re-arms and returns false if the interval has grown meanwhile. */
   isDue(): boolean {
     const isDue = this.#remainingUs() <= 0;
     if (!isDue) this.#wait();
     return isDue;
   }
 
-  /** It was done. @param share how much of an interval it is until the next time */
+  /**
+   * Restarts from now.
+   * @param share the next wait, in intervals
+   */
   restart(share = 1): void {
     this.#sinceUs = this.#host.clockUs();
     this.#share = Math.max(share, Number.MIN_VALUE);
     this.#wait();
   }
 
-  /**
-   * It was done, maybe some time after it was due, because a sample had to come first. The next time is counted from when it was
-   * due, so that delays do not add up; whole intervals that have passed meanwhile are left out.
-   */
+  /** Restarts from the time at which it was due, so that delays (waiting for a sample) do not accumulate. Missed intervals are skipped. */
   keepPace(): void {
     const lateUs = Math.max(0, -this.#remainingUs());
     this.#sinceUs = this.#host.clockUs() - (lateUs % this.#intervalUs());
@@ -64,7 +67,7 @@ export class Recurrence {
     this.#wait();
   }
 
-  /** It could not be done: it is tried again. */
+  /** Fires again after a failed attempt. */
   retry(afterUs: number): void {
     this.#host.setTimer(this.#timer, afterUs);
   }

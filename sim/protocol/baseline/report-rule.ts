@@ -1,4 +1,4 @@
-/** Which samples a node publishes, and what deciding that costs. */
+/** Rules that select the samples to publish (all, or by deadband), and their processing cost. */
 
 import type { Symbols } from "../../base/symbols.ts";
 import type { PlainData, Work } from "../../host.ts";
@@ -6,21 +6,19 @@ import type { Comparison } from "../mesh/comparing.ts";
 import type { ProtocolContext } from "../mesh/protocol-model.ts";
 import type { Batch } from "./batch.ts";
 
-/** Publishing every sample asks nothing of the processor before the message is made. */
 const NO_WORK: Work = { operations: 0, bytes: 0 };
-/** A deadband subtracts, takes the magnitude and compares; it reads two doubles. */
+/** Subtraction, absolute value and comparison on two doubles. */
 const DEADBAND_WORK: Work = { operations: 3, bytes: 16 };
 
 /** A reading is compared with a low and a high limit, two doubles. */
 const LIMITS_WORK: Work = { operations: 2, bytes: 16 };
 
-/** FNV-1a: an exclusive or and a multiplication a byte. */
+/** FNV-1a: one XOR and one multiplication per byte. */
 const HASH_OPERATIONS = 2;
 
 /**
- * What a sample asks of the processor before it is a message. Texts are compared by their hashes, whose work is booked as that of a
- * text of mean length.
- * @param delta of a deadband, where there is one
+ * Per-sample cost of the deadband check. Texts are compared by hash, costed at the mean text length.
+ * @param delta the deadband, if any
  */
 export function deadbandWork(delta: number | undefined, { texts, quantities }: Symbols = {}): Work {
   if (delta === undefined) return NO_WORK;
@@ -32,14 +30,14 @@ export function deadbandWork(delta: number | undefined, { texts, quantities }: S
   return { operations: HASH_OPERATIONS * bytes + 1, bytes: bytes + 8 };
 }
 
-/** The same of nodes that may keep a reading back: they compare each with the limits of their audience, where it has any. */
+/** Adds the cost of checking alarm limits, if there are any and the node may defer reports. */
 export function watchfulWork(work: Work, keepsBack: boolean, { alarmOf }: Pick<ProtocolContext, "alarmOf">): Work {
   if (!keepsBack || alarmOf === undefined) return work;
   const { operations, bytes } = LIMITS_WORK;
   return { ...work, operations: work.operations + operations, bytes: work.bytes + bytes };
 }
 
-/** Of nodes that publish samples, one by one or in batches. */
+/** Total per-sample cost for a node that publishes samples singly or in batches. */
 export function reportingWork(
   { delta, batch }: { readonly delta: number | undefined; readonly batch: Batch },
   context: ProtocolContext,
@@ -48,7 +46,7 @@ export function reportingWork(
   return watchfulWork(deadbandWork(delta, context), batch !== "off" || isHeldApart, context);
 }
 
-/** A sentence on what is published, where that is not everything. @param delta of a deadband */
+/** Describes the deadband, if any, for the user. */
 export function deadbandNotes(
   delta: number | undefined,
   { sensorUnit, texts, quantities }: Symbols & Pick<ProtocolContext, "sensorUnit">,
@@ -68,7 +66,7 @@ export function deadbandNotes(
   ];
 }
 
-/** The unit of the sensor as it follows a number. */
+/** The sensor's unit with a leading space, or "". */
 export function unitOf({ sensorUnit }: { readonly sensorUnit?: string | undefined }): string {
   return sensorUnit === undefined ? "" : ` ${sensorUnit}`;
 }
@@ -81,8 +79,8 @@ export class ReportRule {
 
   /**
    * @param delta in sensor units, or `undefined` for every sample
-   * @param state what {@link snapshot} gave before
-   * @param change how much two samples differ
+   * @param state a {@link snapshot} to restore
+   * @param change distance between two samples
    */
   constructor(delta: number | undefined, state?: PlainData, change = (a: number, b: number) => Math.abs(a - b)) {
     this.#delta = delta;
@@ -95,7 +93,7 @@ export class ReportRule {
     return this.#last;
   }
 
-  /** Whether a sample is to be published: the first always, what is no number never. Pure. */
+  /** Whether to publish a sample: always the first, never a non-finite one. Pure. */
   isDue(value: number): boolean {
     if (!Number.isFinite(value)) return false;
     return this.#delta === undefined || this.#last === undefined || this.#change(value, this.#last) > this.#delta;
@@ -111,7 +109,7 @@ export class ReportRule {
     this.#last = value;
   }
 
-  /** What was to be published last was dropped: the next sample is due, whatever its value. */
+  /** Call when the last report was dropped; makes the next sample due. */
   dropped(): void {
     this.#last = undefined;
   }

@@ -1,4 +1,4 @@
-/** What nodes of a mesh report, as a setting: the same for each protocol that people run on such meshes. */
+/** Sensor reporting shared by the Meshtastic, MeshCore and Bluetooth mesh models: the `report` setting, reading selection and timing. */
 
 import { describe, type Quantity, type Values } from "../../base/parameters.ts";
 import type { PlainData, Work } from "../../host.ts";
@@ -15,7 +15,10 @@ const heartbeat = {
   doc: "Whether a node that has reported nothing for this long reports its next reading, whatever it is. Left out: after reporting.silence.",
 } as const;
 
-/** The ways to choose. @param usual the interval of the firmware, and where it says so */
+/**
+ * Variants of the `report` setting.
+ * @param intervalDefault the firmware's default interval and its source
+ */
 export function reportCatalogue<const U extends Partial<Quantity>>(usual: U) {
   return {
     clock: {
@@ -43,23 +46,26 @@ export function reportCatalogue<const U extends Partial<Quantity>>(usual: U) {
 
 type Catalogue = ReturnType<typeof reportCatalogue>;
 
-/** The setting as a model receives it. */
+/** The parsed `report` setting. */
 export type Report =
   | { readonly kind: "clock"; readonly interval: number | undefined }
   | {
       [K in "change" | "semantic"]: { readonly kind: K } & Values<Catalogue[K]["parameters"]>;
     }["change" | "semantic"];
 
-/** How a network's nodes choose, and what that costs. */
+/** Report selection and its cost, shared by all nodes. */
 export interface Reporting {
-  /** Left out: readings go by the clock. */
+  /** `undefined` for periodic reports. */
   readonly filter: ((state?: PlainData) => NewsFilter) | undefined;
-  /** After this silence the next reading is due, whatever it is, µs; `undefined`: silence may last for ever. */
+  /** Maximum time between reports, µs; `undefined` for no limit. */
   readonly silenceUs: number | undefined;
   readonly sampleWork: Work;
 }
 
-/** @throws ProtocolSettingError where meanings are to be compared and the scenario has no encoder */
+/**
+ * Builds the policy for a `report` setting.
+ * @throws ProtocolSettingError for `semantic` without an encoder
+ */
 export function reportingOf(report: Report, context: ProtocolContext): Reporting {
   if (report.kind === "clock")
     return { filter: undefined, silenceUs: report.interval, sampleWork: deadbandWork(undefined) };
@@ -72,7 +78,7 @@ export function reportingOf(report: Report, context: ProtocolContext): Reporting
   return { filter: (state) => new MeaningFilter(rule, state), silenceUs, sampleWork: rule.encoder.work };
 }
 
-/** What the choice means in this scenario. */
+/** Describes the setting for the user. */
 export function reportNotes(report: Report, context: ProtocolContext): readonly string[] {
   if (report.kind === "clock") return [];
   if (report.kind === "semantic")
@@ -80,10 +86,7 @@ export function reportNotes(report: Report, context: ProtocolContext): readonly 
   return [`A reading is sent when it differs from the last one sent by more than ${report.delta}${unitOf(context)}.`];
 }
 
-/**
- * Where nodes are to report more often than they have something new to say.
- * @param everyUs by the clock
- */
+/** Warns if the report interval is shorter than the sampling period. */
 export function repeatWarnings(everyUs: number, { samplePeriodUs = 0 }: ProtocolContext): string[] {
   const [asked, read] = [everyUs, samplePeriodUs].map(timeWords);
   if (everyUs >= samplePeriodUs || asked === read) return [];
@@ -92,7 +95,7 @@ export function repeatWarnings(everyUs: number, { samplePeriodUs = 0 }: Protocol
   ];
 }
 
-/** A clock promises nothing: a busy channel, or a great mesh, delays what it asks for. */
+/** Heartbeat guarantees. Periodic reports give none: a busy channel or large mesh delays them. */
 export function reportSigns(report: Report, context: ProtocolContext): readonly SignOfLife[] {
   return report.kind === "clock" ? [] : heartbeatSigns(report, context);
 }

@@ -1,19 +1,22 @@
-/** How payloads say samples that are no single reading: texts, or several quantities at once. */
+/** Codecs for texts and multi-quantity samples. */
 import { writtenDigits } from "../../base/digits.ts";
 import type { Quantities } from "../../base/quantities.ts";
 import type { TextTable } from "../../base/texts.ts";
 
-/** Each way back gives `undefined` for what is no such sample, and never throws. */
+/** Decoders return `undefined` for malformed input and never throw. */
 export interface SampleForm {
-  /** What stands in the place of `value` and `unit` in telemetry: "text". */
+  /** JSON key that replaces `value` and `unit`, such as "text". */
   readonly member: string;
-  /** As a value of JSON. @param isShort without names */
+  /** @param isShort omit names */
   json(value: number, isShort: boolean): unknown;
   fromJson(said: unknown): number | undefined;
-  /** In bytes that tell where they end. */
+  /** Self-delimiting binary form. */
   bytes(value: number): Uint8Array;
   fromBytes(bytes: Uint8Array): { readonly value: number | undefined; readonly length: number } | undefined;
-  /** As all that there is in a payload. @param isText whether people are to read it */
+  /**
+   * Encodes the sample as the whole payload.
+   * @param isText human-readable rather than binary
+   */
   alone(value: number, isText: boolean): Uint8Array;
   fromAlone(bytes: Uint8Array, isText: boolean): number | undefined;
   /** How much two samples differ, for a deadband. */
@@ -21,12 +24,12 @@ export interface SampleForm {
 }
 
 const utf8 = new TextEncoder();
-/** Keeps every character, also a byte order mark. */
+/** Preserves a byte order mark. */
 const exactly = new TextDecoder("utf-8", { ignoreBOM: true });
 const LENGTH_BYTES = 2;
 const FLOAT_BYTES = 4;
 
-/** A text in UTF-8, after 2 bytes of its length where more may follow. */
+/** UTF-8 text, with a 2-byte length prefix where more may follow. */
 export class TextForm implements SampleForm {
   readonly member = "text";
   readonly #texts: TextTable;
@@ -59,16 +62,15 @@ export class TextForm implements SampleForm {
   fromAlone(bytes: Uint8Array): number | undefined {
     return this.#texts.numberOf(exactly.decode(bytes));
   }
-  /** Texts are the same or not. */
   change(a: number, b: number): number {
     return a === b ? 0 : 1;
   }
 }
 
-/** Of so many texts a code takes one byte. */
+/** Largest table with one-byte indices. */
 const BYTE_CODES = 256;
 
-/** A text as its number among those that nodes and gateway know: what an engineer writes by hand. */
+/** A text as its index in a table shared by nodes and gateway, like a hand-written status code. */
 export class CodeForm extends TextForm {
   readonly #count: number;
 
@@ -98,7 +100,7 @@ export class QuantitiesForm implements SampleForm {
   readonly #quantities: Quantities;
   readonly #decimals: number | undefined;
 
-  /** @param decimals digits after the point that texts keep; left out: see {@link writtenDigits} */
+  /** @param decimals decimal places in text forms; for the default see {@link writtenDigits} */
   constructor(quantities: Quantities, decimals?: number) {
     this.#quantities = quantities;
     this.#decimals = decimals;
@@ -140,7 +142,7 @@ export class QuantitiesForm implements SampleForm {
     return read?.length === bytes.length ? read.value : undefined;
   }
 
-  /** The largest change of a quantity, as a share of its range: each has a deadband of its own. */
+  /** The largest change of any quantity, as a fraction of its range. */
   change(a: number, b: number): number {
     return this.#quantities.largestChange(a, b);
   }

@@ -1,4 +1,4 @@
-/** Turns samples into payloads: chooses, stamps and writes them, and hands them over. */
+/** Selects, timestamps, batches and encodes samples for publication. */
 
 import type { Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
@@ -19,23 +19,22 @@ export interface SampleReporterSettings {
   readonly format: PayloadFormat;
   /** Deadband in sensor units, or `undefined` for every sample. */
   readonly delta: number | undefined;
-  /** Which samples are worth a report at all; left out: any. */
+  /** Optional filter applied before the deadband. */
   readonly isWanted?: ((value: number) => boolean) | undefined;
-  /** How long readings may wait to travel together, µs; `undefined`: each goes at once. */
+  /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
-  /** After this silence the last reading is published again, µs; left out: something else shows that the node lives. */
+  /** Idle time after which the last reading is republished, µs; omit if the protocol has its own keep-alive. */
   readonly silenceUs?: number | undefined;
-  /** What may wait, and what may not; left out: everything goes as soon as the other settings let it. */
+  /** Rate limit and alarm priority; none by default. */
   readonly pace?: PaceSettings;
-  /** The longest payload that a message holds, bytes; left out: batches go when they are 512 bytes long. */
+  /** Payload size limit, bytes. Batches are also sent on reaching 512 bytes. */
   readonly payloadBytes?: number | undefined;
 }
 
-/** Every node that reports has these timers beside its own. */
+/** Timer IDs reserved on every reporting node. */
 export const BATCH_TIMER = 9;
 const SILENCE_TIMER = 10;
 
-/** Where payloads go. */
 export interface PayloadOutlet {
   hasRoom(): boolean;
   publish(payload: Uint8Array): void;
@@ -50,7 +49,7 @@ type SampleReporterState = {
   readonly pace?: PlainData;
 };
 
-/** What a sensor at the gateway reads is there already. */
+/** Sink for a sensor on the gateway itself, which needs no transmission. */
 export const NOWHERE: PayloadOutlet = { hasRoom: () => true, publish: () => {} };
 
 function changeOf({ samples }: PayloadFormat): ((a: number, b: number) => number) | undefined {
@@ -68,7 +67,6 @@ export class SampleReporter {
   readonly #pace: ReportPace;
   #lastOrdinal: number;
   readonly #stamps: TimeStamps;
-  /** Readings that wait to travel together. */
   #batch: Collected[];
 
   constructor(host: Host, settings: SampleReporterSettings, state?: PlainData) {
@@ -78,7 +76,7 @@ export class SampleReporter {
     this.#rule = new ReportRule(settings.delta, saved?.last, changeOf(settings.format));
     this.#pace = new ReportPace(settings.pace ?? { apartUs: 0 }, host.name, saved?.pace);
     this.#lastOrdinal = saved?.lastOrdinal ?? 0;
-    // Where messages tell no time, it does not matter what a node takes it for.
+    // Wall-clock errors are irrelevant if payloads carry no timestamp.
     this.#stamps = new TimeStamps(tellsTime(settings.format.form) ? host : {}, saved?.lastTimestampMs, saved?.saidMs);
     this.#batch = [...(saved?.batch ?? [])];
   }
@@ -100,8 +98,8 @@ export class SampleReporter {
   }
 
   /**
-   * Publishes a sample if the rule says so, or keeps it for the next batch, which goes at once where the audience learns of an
-   * alarm or its end. What finds the queue full stays unpublished and is counted.
+   * Publishes or batches a sample that is due. An alarm's start or end flushes the batch. If the queue is full, the sample is counted as
+   * overflow.
    */
   report(block: SampleBlock, index: number, takenAtUs: number, outlet: PayloadOutlet): void {
     const value = block.values[index];
@@ -121,27 +119,24 @@ export class SampleReporter {
     else this.#collect(reading, batchUs, haste === "now", outlet);
   }
 
-  /** The node boots, maybe with what it knew before. */
+  /** Restarts the timers at boot. */
   start(): void {
     const { batchUs } = this.#settings;
     if (this.#batch.length > 0 && batchUs !== undefined) this.#host.setTimer(BATCH_TIMER, batchUs);
     if (this.#rule.last !== undefined) this.#awaitSilence();
   }
 
-  /**
-   * Says the last reading again, which listeners may have missed or forgotten. Where every sample is reported, the next one says as
-   * much.
-   */
+  /** Republishes the last reading, which subscribers may have missed. Unnecessary if every sample is reported. */
   renew(outlet: PayloadOutlet): void {
     const { delta, batchUs } = this.#settings;
     if (delta !== undefined && batchUs === undefined && this.#rule.last !== undefined) this.repeat(outlet);
   }
 
-  /** A timer has fired; those of others are nothing to it. */
+  /** Handles the reporter's timers and ignores others. */
   onTimer(timer: number, outlet: PayloadOutlet): void {
     if (timer === BATCH_TIMER) this.#sendBatch(outlet);
     else if (timer === SILENCE_TIMER && this.#rule.last !== undefined) {
-      // What fills the queue is a sign of life, too.
+      // Queued messages serve as a heartbeat too.
       if (outlet.hasRoom()) this.repeat(outlet);
       else this.#awaitSilence();
     }
@@ -160,7 +155,7 @@ export class SampleReporter {
     }
   }
 
-  /** A sign of life: the batch that waits, else the value last published, as a reading of this moment. Needs one of the two. */
+  /** Sends the pending batch, or else the last value with a new timestamp. One of the two must exist. */
   repeat(outlet: PayloadOutlet): void {
     this.#host.cancelTimer(BATCH_TIMER);
     if (this.#batch.length === 0) this.#publish([this.#stamp(this.#rule.last!, this.#host.clockUs())], outlet);
@@ -182,7 +177,7 @@ export class SampleReporter {
     return { ordinal: this.#lastOrdinal, origin: this.#host.name, timestampMs: this.#stamps.next(timeUs), value };
   }
 
-  /** The oldest reading decides when the batch goes, or one that cannot wait. */
+  /** Adds to the batch, which is sent when its oldest reading times out or an urgent one arrives. */
   #collect(reading: Collected, batchUs: number, isUrgent: boolean, outlet: PayloadOutlet): void {
     const { payloadBytes = Number.POSITIVE_INFINITY, format } = this.#settings;
     if (this.#batch.length > 0 && encodeReadings([...this.#batch, reading], format).length > payloadBytes)
@@ -208,13 +203,13 @@ export class SampleReporter {
   }
 }
 
-/** A node whose samples go through a reporter to its outlet. */
+/** Base class for nodes that publish through a {@link SampleReporter}. */
 export abstract class ReportingNode<H extends Host = Host> extends FrameNode {
   protected readonly host: H;
   protected readonly reporter: SampleReporter;
   protected abstract readonly outlet: PayloadOutlet;
 
-  /** @param state the reporter's snapshot; `null` or left out: as after the first boot */
+  /** @param state the reporter's snapshot; `null` or omitted for a first boot */
   constructor(host: H, settings: SampleReporterSettings, state?: PlainData) {
     super();
     this.host = host;

@@ -1,16 +1,16 @@
 /**
- * A sensor value as the smallest message that can travel a mesh: what a rival without vectors would send.
+ * Codec for the minimal mesh message with one sensor value, used by the baselines without vectors.
  *
  * | offset | size | field | big-endian |
  * |---|---|---|---|
  * | 0 | 1 | n | length of the name, 1 … 255 |
- * | 1 | n | node | name of the node, UTF-8 |
+ * | 1 | n | node | node name, UTF-8 |
  * | 1 + n | 6 | time | ms since the Unix epoch, unsigned |
- * | 7 + n | 1 | ttl | hops that the message may still travel |
- * | 8 + n | 4 | value | IEEE 754 single precision, finite |
- * | 12 + n | 4 or 0 | change | likewise: by how much the value will go on changing with every sample; left out: not at all |
+ * | 7 + n | 1 | ttl | remaining hops |
+ * | 8 + n | 4 | value | float32, finite |
+ * | 12 + n | 4 or 0 | change | float32 slope per sample; omitted if 0 |
  *
- * Readings that waited for this one follow, the oldest first, each by 4 bytes that say how many ms older it is, and its value.
+ * Batched readings follow, oldest first, each as a 4-byte age in ms and a value.
  */
 import { FaultError } from "../../base/errors.ts";
 import { FrameMemo } from "../mesh/frame-memo.ts";
@@ -19,7 +19,7 @@ import { identityOf, type Message, type MessageCodec } from "../mesh/message.ts"
 /** Bytes beside the name: its length, time, ttl, value. */
 const FIXED_BYTES = 1 + 6 + 1 + 4;
 const CHANGE_BYTES = 4;
-/** Of an earlier reading: its age and value. */
+/** Size of a batched reading: age and value. */
 export const EARLIER_BYTES = 8;
 const NAME_BYTES_MAX = 255;
 const TTL_MAX = 255;
@@ -28,9 +28,9 @@ const TIME_LIMIT = 281_474_976_710_656;
 const TWO_POW_32 = 4_294_967_296;
 
 export type ScalarFault =
-  | "wrong-length" // not as many bytes as the name's length says
-  | "bad-name" // no name, one that is too long, or one that is not UTF-8
-  | "out-of-range"; // a value that is not a finite single, or a time or ttl that its bytes cannot hold
+  | "wrong-length" // size does not match the name length
+  | "bad-name" // name is empty, too long or not UTF-8
+  | "out-of-range"; // value is not a finite float32, or time or ttl overflows
 
 /** The only error that encoding and decoding throw. */
 export class ScalarMessageError extends FaultError<ScalarFault> {
@@ -40,14 +40,14 @@ export class ScalarMessageError extends FaultError<ScalarFault> {
 export interface ScalarMessage extends Message {
   /** Rounded to single precision. */
   readonly value: number;
-  /** By how much it will go on changing with every sample; rounded likewise. */
+  /** Slope per sample, rounded likewise. */
   readonly perSample: number;
-  /** Readings that waited for this one, the oldest first. */
+  /** Batched readings, oldest first. */
   readonly earlier: readonly EarlierReading[];
 }
 
 export interface EarlierReading {
-  /** How much older it is than the message's own, ms. */
+  /** Age relative to the message's timestamp, ms. */
   readonly agoMs: number;
   readonly value: number;
 }
@@ -57,11 +57,14 @@ const NONE: readonly EarlierReading[] = Object.freeze([]);
 const toUtf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** A message before it has bytes. */
+/** A message before encoding. */
 type Draft = Omit<ScalarMessage, "identity" | "perSample" | "earlier"> &
   Partial<Pick<ScalarMessage, "perSample" | "earlier">>;
 
-/** Length of a node's message. @param saysChange whether it says how the value goes on changing @param earlier readings that waited */
+/**
+ * Encoded size of a node's message.
+ * @param earlier number of batched readings
+ */
 export function scalarBytes(node: string, saysChange: boolean, earlier: number): number {
   return FIXED_BYTES + toUtf8.encode(node).length + (saysChange ? CHANGE_BYTES : 0) + earlier * EARLIER_BYTES;
 }
@@ -120,7 +123,7 @@ export function decodeScalar(frame: Uint8Array): ScalarMessage {
   return { nodeId, timestampMs, ttl: view.getUint8(time + 6), value, perSample, earlier, identity };
 }
 
-/** @throws ScalarMessageError where values are no numbers, or times do not rise towards the message's own */
+/** @throws ScalarMessageError if a value is not finite or the readings are out of order */
 function earlierIn(view: DataView, from: number): readonly EarlierReading[] {
   if (from === view.byteLength) return NONE;
   const earlier: EarlierReading[] = [];

@@ -1,4 +1,4 @@
-/** A node that sends sensor values as they are, through the same mesh as Resonance: every one, or those that changed. */
+/** A node that sends plain sensor values (all, or only changes) over the same mesh as Resonance. */
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
 import { type FloodSettings, relayFor } from "../mesh/flood-parameters.ts";
@@ -12,23 +12,23 @@ import { BATCH_TIMER } from "./sample-reporter.ts";
 import { encodeScalar, type ScalarMessage, scalarCodec } from "./scalar-message.ts";
 import type { Report, ScalarRule } from "./scalar-rule.ts";
 
-/** What all nodes of a network have in common. */
+/** Configuration shared by all nodes. */
 export interface ScalarNetwork extends FloodSettings {
-  /** After this silence a node sends its last state again, µs; `undefined`: never. */
+  /** Idle time after which the last state is resent, µs; `undefined` for never. */
   readonly heartbeatUs: number | undefined;
   readonly route: "flood" | "tree";
   readonly identities: IdentityNumbers;
-  /** Which readings a node sends. @param state what the rule's snapshot was, where the node goes on from one */
+  /** Creates a node's report rule, optionally from its snapshot. */
   readonly rule: (state?: PlainData) => ScalarRule;
-  /** What may wait, and what may not. */
+  /** Rate limit and alarm priority. */
   readonly pace: PaceSettings;
-  /** How long readings may wait to travel together, µs; `undefined`: each goes at once. */
+  /** Maximum batching delay, µs; `undefined` disables batching. */
   readonly batchUs: number | undefined;
 }
 
 /** A node's whole state as plain data. */
 export type ScalarState = {
-  /** The sample sent last; `null`: none was. */
+  /** The last sample sent, or `null`. */
   readonly sentOrdinal: number | null;
   readonly rule: PlainData;
   readonly lastStampMs: number;
@@ -41,9 +41,9 @@ export type ScalarState = {
 
 type Waiting = { readonly value: number; readonly ordinal: number; readonly timestampMs: number };
 
-/** Readings of one message: it then takes six frames of IEEE 802.15.4, and a node queues eight. */
+/** A full batch takes six IEEE 802.15.4 frames, of the eight that a node can queue. */
 export const BATCH_READINGS_MAX = 60;
-/** The timer of the heartbeat; gossip has its own. */
+/** Heartbeat timer ID; gossip uses another. */
 export const HEARTBEAT_TIMER = 2;
 
 export class ScalarNode extends FrameNode {
@@ -53,13 +53,12 @@ export class ScalarNode extends FrameNode {
   readonly #pace: ReportPace;
   readonly #hearing: Hearing<ScalarMessage>;
   readonly #relay: Relay<ScalarMessage>;
-  /** The sample last sent, of which a heartbeat speaks again. */
+  /** The last sample sent; heartbeats repeat it. */
   #sentOrdinal: number | undefined;
   readonly #stamps: TimeStamps;
-  /** Readings that wait to travel together. */
   #batch: Waiting[];
 
-  /** @param state what {@link snapshot} gave before, or `undefined` for a new node */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: ScalarNetwork, state?: ScalarState) {
     super();
     this.#host = host;
@@ -143,7 +142,7 @@ export class ScalarNode extends FrameNode {
     this.#host.deliver(nodeId, timestampMs, value, hops, perSample);
   }
 
-  /** The oldest reading decides when the batch goes, or one that cannot wait. */
+  /** Adds to the batch, which is sent when its oldest reading times out or an urgent one arrives. */
   #collect(value: number, ordinal: number, timeUs: number, isUrgent: boolean): void {
     const timestampMs = this.#stamps.next(timeUs);
     this.#batch.push({ value, ordinal, timestampMs });

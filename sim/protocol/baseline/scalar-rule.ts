@@ -1,26 +1,25 @@
-/** Which readings a node sends that sends plain values. */
+/** Report rules of scalar nodes. */
 import type { PlainData, SampleBlock } from "../../host.ts";
 import type { Comparison } from "../mesh/comparing.ts";
 import { ReportRule } from "./report-rule.ts";
 
-/** What a message says of a sensor. */
 export type Report = {
   readonly value: number;
-  /** By how much it will go on changing with every sample, as far as the node can tell; 0: it stays. */
+  /** Estimated slope per sample; 0 if constant. */
   readonly perSample: number;
 };
 
 export interface ScalarRule {
   /** See {@link ProtocolNode.scanSamples}. */
   scan(block: SampleBlock, from: number, to: number): number;
-  /** See {@link Comparing.compare}; left out where the rule decides by more than one sample. */
+  /** See {@link Comparing.compare}; absent if the rule depends on several samples. */
   compare?(value: number): Comparison | undefined;
   /**
-   * Looks at a sample; gives what is to be sent because of it, if anything.
-   * @param mayGo asked once of a sample that is worth a report: whether it is not too early for one
+   * Processes a sample and returns the report to send, if any.
+   * @param isAllowed rate-limit check, called once if a report is due
    */
   take(value: number, mayGo: () => boolean): Report | undefined;
-  /** What a heartbeat says: what receivers should believe now. */
+  /** The receivers' current estimate, for heartbeats. */
   current(): Report | undefined;
   snapshot(): PlainData;
 }

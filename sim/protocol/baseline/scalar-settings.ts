@@ -1,4 +1,4 @@
-/** Settings and nodes shared by the protocols that send plain values. */
+/** The `send-all` and `deadband` baselines, and the settings and builder shared by all protocols that send plain values. */
 import { describe, type Values } from "../../base/parameters.ts";
 import type { PlainData, Protocol, Work } from "../../host.ts";
 import { checkForward, floodParameters, heartbeatUs, identityReader } from "../mesh/flood-parameters.ts";
@@ -19,17 +19,18 @@ export const scalarParameters = describe({
 
 export type ScalarSettings = Values<typeof scalarParameters>;
 
-/** Left out: each reading that has changed goes at once. */
+/** By default each changed reading is sent at once. */
 interface ScalarHabits {
   readonly batch?: Batch;
   readonly reports?: "changes" | "samples";
-  /** Whether messages also say how the value goes on changing. */
+  /** Whether messages include the slope. */
   readonly saysChange?: boolean;
 }
 
 /**
- * @param rule which readings a node sends; given what the rule's snapshot was, where the node goes on from one
- * @param sampleWork what deciding on one sample costs
+ * Builds a protocol of {@link ScalarNode}s.
+ * @param rule creates a node's report rule, optionally from its snapshot
+ * @param sampleWork cost of evaluating one sample
  */
 export function scalarProtocol(
   settings: ScalarSettings,
@@ -59,7 +60,7 @@ export function scalarProtocol(
   };
 }
 
-/** Sentences on what was left open. */
+/** Describes the chosen route for the user. */
 export function scalarNotes(settings: ScalarSettings, context: ProtocolContext): string[] {
   return [routeNote("Values", settings, context)];
 }

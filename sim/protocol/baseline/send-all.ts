@@ -1,4 +1,4 @@
-/** Every sample as a small binary message: the reference for other protocols' filters and payloads. */
+/** `send-all`: every sample as a small binary message; the reference for other protocols' filters and payloads. */
 import { describe } from "../../base/parameters.ts";
 import { FORWARDING_FACTS } from "../mesh/facts.ts";
 import { heartbeatSigns } from "../mesh/flood-parameters.ts";

@@ -3,8 +3,9 @@ import { US_PER_MS } from "../../base/units.ts";
 import type { Host } from "../../host.ts";
 
 /**
- * By the record where there is one, else the present, ms. What nobody has said since `afterMs` is a repetition, and from then.
- * @param afterMs of the newest reading known of that origin
+ * Timestamp for a reading received without one, ms: from the publication history if available, else now. A value not published since
+ * `afterMs` is a duplicate and gets `afterMs`.
+ * @param afterMs timestamp of the origin's newest reading
  */
 export function stampFor(host: Host, origin: string, value: number, afterMs: number): number {
   if (host.stampOf === undefined) return Math.max(afterMs + 1, Math.floor(host.clockUs() / US_PER_MS));

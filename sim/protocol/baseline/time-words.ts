@@ -1,10 +1,10 @@
 /** How long something takes, for sentences to users. */
 const US_PER_MIN = 60e6;
 const US_PER_HOUR = 60 * US_PER_MIN;
-/** From here on, minutes are hard to grasp. */
+/** Longer intervals are shown in hours. */
 const LONG_US = 10 * US_PER_HOUR;
 
-/** "5 min", "12 h": two digits. */
+/** Formats an interval with two significant digits: "5 min", "12 h". */
 export function timeWords(us: number): string {
   const [count, unit] = us < LONG_US ? [us / US_PER_MIN, "min"] : [us / US_PER_HOUR, "h"];
   return `${Number(count.toPrecision(2))} ${unit}`;

@@ -3,14 +3,14 @@ import { type ProtocolContext, ProtocolSettingError } from "../mesh/protocol-mod
 import type { PayloadForm, PayloadFormat, Reading } from "./payload.ts";
 import { CodeForm, QuantitiesForm, type SampleForm, TextForm } from "./sample-form.ts";
 
-/** As settings say it: `code` is a number for each text, in binary payloads. */
+/** The `payload` setting; `code` is binary with each text replaced by its index. */
 export type PayloadChoice = PayloadForm | "code";
 
 export function formOf(payload: PayloadChoice): PayloadForm {
   return payload === "code" ? "binary" : payload;
 }
 
-/** Settings of all protocols that send readings or texts as they are. */
+/** Payload settings shared by the baseline protocols. */
 interface PayloadSettings {
   readonly payload: PayloadChoice;
   readonly decimals: number | undefined;
@@ -18,7 +18,10 @@ interface PayloadSettings {
   readonly delta?: number | undefined;
 }
 
-/** @throws ProtocolSettingError where a deadband is to tell how much texts differ, or codes are to stand for numbers */
+/**
+ * Builds the payload format from the settings.
+ * @throws ProtocolSettingError for a nonzero deadband on texts, or `code` without texts
+ */
 export function writtenAs(settings: PayloadSettings, context: ProtocolContext): PayloadFormat {
   const { sensorUnit, texts } = context;
   if (texts !== undefined && (settings.delta ?? 0) !== 0)
@@ -38,13 +41,13 @@ export function writtenAs(settings: PayloadSettings, context: ProtocolContext): 
   return { form: formOf(payload), decimals, unit: settings.unit ?? sensorUnit ?? "", samples };
 }
 
-/** `undefined` where samples are single readings. */
+/** `undefined` for scalar samples. */
 function samplesOf({ texts, quantities }: ProtocolContext, decimals: number | undefined): SampleForm | undefined {
   if (texts !== undefined) return new TextForm(texts);
   return quantities && new QuantitiesForm(quantities, decimals);
 }
 
-/** A node and a sample like most: of texts, one of middle length; of several quantities, each in the middle of its range. */
+/** A typical reading for size estimates: a text of median length, or quantities at mid-range. */
 export function usualReading({ epochMs, texts, quantities, usualValue }: ProtocolContext): Reading {
   const middle = quantities?.numberOf(quantities.all.map(({ range }) => range[0] + 0.5023 * (range[1] - range[0])));
   const value = texts === undefined ? (middle ?? usualValue?.() ?? 50.23) : middleOf(texts.texts);

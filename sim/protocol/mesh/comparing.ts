@@ -1,13 +1,13 @@
-/** Tells those who watch a run why a node speaks, or stays silent. */
+/** Lets observers of a run see why a sample was reported or suppressed. */
 
-/** How much changed, and what a change has to exceed to be worth a message. */
+/** The change found, and the threshold that it must exceed to be reported. */
 export interface Comparison {
   readonly found: number;
   readonly limit: number;
 }
 
-/** A node that says nothing unless something changed. */
+/** A node that reports by exception. */
 export interface Comparing {
-  /** How a sample compares with what the node said last; `undefined`: that does not decide. Pure. */
+  /** Compares a sample with the last one reported; `undefined` if that is not the criterion. Pure. */
   compare(value: number, label: number): Comparison | undefined;
 }

@@ -1,25 +1,22 @@
 /**
- * Counter-based gossip: a node waits for a random time before it passes a message on, counts the copies that it hears
- * meanwhile, and stays silent where there were enough: its neighbours have very likely heard the message too.
- *
- * Source: S.-Y. Ni, Y.-C. Tseng, Y.-S. Chen, J.-P. Sheu, "The broadcast storm problem in a mobile ad hoc network",
- * MobiCom 1999, section 3.2. Hops are limited as everywhere: see {@link Gossip}.
+ * Counter-based gossip: a node counts duplicates during a random back-off, and suppresses its own copy if there were enough.
+ * Source: S.-Y. Ni, Y.-C. Tseng, Y.-S. Chen, J.-P. Sheu, "The broadcast storm problem in a mobile ad hoc network", MobiCom 1999, section
+ * 3.2. The hop limit works as in {@link Gossip}.
  */
 import type { Address, Host } from "../../host.ts";
 import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
 import type { Message, MessageCodec, Overhearing, PendingForward, Relay } from "./message.ts";
 
-/** What counter-based gossip is set to. */
 export interface CounterSettings {
-  /** Hops that a message of this node may travel, at least 1. */
+  /** Hop limit of originated messages, at least 1. */
   readonly ttl: number;
-  /** Copies heard, the first included, from which on a node stays silent; at least 2. */
+  /** Copies heard, including the first, that suppress forwarding; at least 2. */
   readonly threshold: number;
   /** A node decides after U(0, backoff) µs. */
   readonly backoff: number;
 }
 
-/** A copy that waits, as plain data, and how often its message was heard so far. */
+/** A pending forward, with the number of copies heard so far. */
 export type CountedForward = PendingForward & { readonly identity: string; copies: number };
 
 export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<CountedForward>, Overhearing<M> {
@@ -30,7 +27,7 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
   readonly #settings: CounterSettings;
   readonly #queue: ForwardQueue<CountedForward>;
 
-  /** @param pending what {@link snapshot} gave before */
+  /** @param pending a {@link snapshot} to restore */
   constructor(host: Host, codec: MessageCodec<M>, settings: CounterSettings, pending: readonly CountedForward[] = []) {
     this.firstTtl = settings.ttl - 1;
     this.host = host;
@@ -82,7 +79,7 @@ export class CounterGossip<M extends Message> implements Relay<M>, Forwarder<Cou
     return this.#queue.pending;
   }
 
-  /** A copy has waited long enough: now it is decided. */
+  /** Forwards or suppresses a copy after its back-off. */
   forward({ from, copies }: CountedForward, frame: Uint8Array): void {
     if (copies >= this.#settings.threshold) {
       this.host.note("withheld");

@@ -1,14 +1,14 @@
-/** The error for bytes that are not an event, and for events that cannot be written. */
+/** The error thrown by event and packet codecs. */
 import { FaultError } from "../../base/errors.ts";
 
-/** No event, and no frame of a byte stream, is longer than this. */
+/** Maximum size of an event or stream frame. */
 export const EVENT_BYTES_MAX = 65_536;
 
 export type EventFault =
   | "too-long" // more than EVENT_BYTES_MAX
-  | "malformed" // not a protobuf message of this shape, or text that is not UTF-8
-  | "no-identity" // no node is named
-  | "out-of-range"; // a time that a double cannot hold exactly, or a count that 32 bits cannot
+  | "malformed" // invalid protobuf or UTF-8
+  | "no-identity" // no node ID
+  | "out-of-range"; // a time that is not a safe integer, or a count beyond 32 bits
 
 /** The only error that encoding, decoding and framing of events throw. */
 export class EventError extends FaultError<EventFault> {

@@ -1,7 +1,7 @@
-/** Facts that a protocol's nodes note for the record, by name, with their meaning. Results count each. */
+/** The event counters that a protocol's nodes increment: name → description. */
 export type Facts = { readonly [fact: string]: string };
 
-/** What any code that passes messages on notes. */
+/** Counters of all forwarding protocols. */
 export const FORWARDING_FACTS = {
   duplicate: "a message seen before was heard again",
   forwarded: "a message was forwarded",
@@ -11,15 +11,15 @@ export const FORWARDING_FACTS = {
   withheld: "a message was not forwarded though it had hops left, because the forwarding strategy decided so",
 } as const satisfies Facts;
 
-/** Of queues that may be full. */
+/** For bounded queues. */
 export const OVERFLOW_FACT = { overflow: "a message was dropped because a queue was full" } as const satisfies Facts;
 
-/** The same of what was published before: it counts as sent already, and `overflow` would count it as due once more. */
+/** For messages already counted as published, which `overflow` would count as due a second time. */
 export const CROWDED_OUT_FACT = {
   "crowded-out": "a message that waited at its node was dropped because the queue was full",
 } as const satisfies Facts;
 
-/** Noted by the network itself, whatever the protocol. */
+/** Counted by the network layer for every protocol. */
 export const NETWORK_FACTS = {
   "too-long": "a message was dropped because it does not fit into a packet",
 } as const satisfies Facts;

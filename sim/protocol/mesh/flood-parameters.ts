@@ -1,4 +1,4 @@
-/** Settings that all protocols share which send messages from node to node. */
+/** Settings of the multi-hop forwarding protocols, and the relay factory. */
 import { describe, type Values } from "../../base/parameters.ts";
 import type { Host, PlainData, Protocol } from "../../host.ts";
 import { type CountedForward, CounterGossip } from "./counter-gossip.ts";
@@ -54,24 +54,24 @@ export const floodParameters = describe({
 
 type Settings = Values<typeof floodParameters>;
 
-/** What relays are set by. */
+/** Settings that configure a relay. */
 export type FloodSettings = Omit<Settings, "heartbeat">;
 
-/** After which silence a node sends its last state again, µs; `undefined`: never. */
+/** Idle time after which a node resends its last state, µs; `undefined` for never. */
 export function heartbeatUs({ heartbeat }: Pick<Settings, "heartbeat">, context: ProtocolContext): number | undefined {
   if (heartbeat === undefined) return silenceUsOf(context);
   return heartbeat === "off" ? undefined : heartbeat;
 }
 
-/** A heartbeat, where it is on, ends every silence. */
+/** The heartbeat guarantee, if heartbeats are on. */
 export function heartbeatSigns(settings: Pick<Settings, "heartbeat">, context: ProtocolContext): SignOfLife[] {
   const everyUs = heartbeatUs(settings, context);
   return everyUs === undefined ? [] : [{ everyUs, carriedBy: "messages" }];
 }
 
 /**
- * What the settings ask for must be possible on the network's medium.
- * @throws ProtocolSettingError where single neighbours are to be sent to over a medium that all share
+ * Checks that the forwarding strategy suits the medium.
+ * @throws ProtocolSettingError for a unicast strategy on a shared medium
  */
 export function checkForward(
   route: "flood" | "tree",
@@ -86,7 +86,7 @@ export function checkForward(
   );
 }
 
-/** For {@link Protocol.identityIn}: nothing where relays listen to copies, or have frames of their own among the messages. */
+/** Provides {@link Protocol.identityIn}, unless relays need to hear duplicates or send control frames. */
 export function identityReader(
   { decode }: Pick<MessageCodec<Message>, "decode">,
   route: "flood" | "tree",
@@ -96,7 +96,7 @@ export function identityReader(
   return { identityIn: (frame) => decode(frame)?.identity };
 }
 
-/** The relay that the settings ask for, going on from what its snapshot gave before. */
+/** Creates the configured relay, optionally from a snapshot. */
 export function relayFor<M extends Message>(
   route: "flood" | "tree",
   settings: FloodSettings,

@@ -1,7 +1,7 @@
 /** Forwarding strategies, with the settings of each. */
 import { describe } from "../../base/parameters.ts";
 
-/** The strategies that a scenario may name. A new one is one entry here and one case in {@link relayFor}. */
+/** Forwarding strategies by scenario name. A new one needs an entry here and a case in {@link relayFor}. */
 export const forwardCatalogue = {
   flood: { summary: "Every node forwards every message once, to everyone.", parameters: describe({}) },
   probabilistic: {
@@ -81,5 +81,5 @@ export const forwardCatalogue = {
   },
 } as const;
 
-/** Strategies that send to single neighbours: where one transmission reaches all, they would save nothing. */
+/** Strategies that unicast, and so save nothing on a shared medium. */
 export const OVER_LINKS_ONLY: readonly string[] = ["fanout", "plumtree"];

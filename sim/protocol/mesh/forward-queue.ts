@@ -1,63 +1,55 @@
 /**
- * Copies that wait for a random time before they are passed on, so that neighbours who heard the same frame do not answer
- * at once. What waits is bounded: when the queue is full its earliest copy leaves at once, early rather than never.
+ * Bounded queue of frames waiting out a random jitter before forwarding, so that neighbours do not transmit at once. When it is full, the
+ * earliest frame is sent early rather than dropped.
  */
 import type { Host } from "../../host.ts";
 import type { PendingForward } from "./message.ts";
 
-/** Own choice: as many copies wait as a node hears in one jitter where it has some ten neighbours, with reserve. */
+/** Our choice: the frames heard in one jitter period with about ten neighbours, plus margin. */
 const PENDING_MAX = 16;
 
-/** The timer that a gossiping node leaves to the queue. */
+/** ID of the node timer reserved for the queue. */
 export const FORWARD_TIMER = 1;
 
 const NO_FRAME = new Uint8Array(0);
 
-/** Who passes copies on when their time has come. */
+/** The relay that sends frames when they are due. */
 export interface Forwarder<P extends PendingForward> {
   readonly host: Host;
   forward(copy: P, frame: Uint8Array): void;
 }
 
-/**
- * It knows neither its node nor, of copies that have left, their frames: it may lie idle for long, and would keep them alive,
- * and with a node its whole world.
- */
+/** Holds no reference to its node or to sent frames: an idle pooled queue would keep them, and the whole world, alive. */
 export class ForwardQueue<P extends PendingForward> {
-  /**
-   * Earliest first; of two due at once, the one that came first. Behind the first {@link size} are copies that have left:
-   * a list that becomes empty gives up its room, and this one is filled again.
-   */
+  /** Sorted by due time, stable. Entries beyond {@link size} are spent and kept for reuse, since an emptied array loses its capacity. */
   readonly #copies: P[];
   #size: number;
 
-  /** @param pending what {@link pending} gave before */
+  /** @param pending a saved {@link pending} to restore */
   constructor(pending: readonly P[] = []) {
     this.#copies = pending.map(copyOf);
     this.#size = pending.length;
   }
 
-  /** How many wait. */
   get size(): number {
     return this.#size;
   }
 
-  /** One that waits, by its place. */
   at(place: number): P {
     return this.#copies[place];
   }
 
-  /** What waits, earliest first, in objects of their own. */
+  /** Copies of the queued entries, earliest first. */
   get pending(): readonly P[] {
     return this.#copies.slice(0, this.#size).map(copyOf);
   }
 
-  /** A copy that has left and may be filled again to {@link wait}; `undefined` where there is none. */
+  /** A spent entry that can be refilled and queued again, if any. */
   get spare(): P | undefined {
     return this.#copies[this.#size];
   }
 
-  /** Sets the timer of what waits. */
+  /** Arms the timer for the earliest entry. */
   start({ host }: Forwarder<P>): void {
     if (this.#size > 0) host.setTimer(FORWARD_TIMER, Math.max(0, this.#copies[0].dueUs - host.clockUs()));
   }
@@ -72,9 +64,9 @@ export class ForwardQueue<P extends PendingForward> {
     if (place === 0 || full) this.start(forwarder);
   }
 
-  /** The queue's timer has fired. */
+  /** Forwards all due entries. */
   onTimer(forwarder: Forwarder<P>): void {
-    // The first is due by what the timer says, even if the clock is read a little early.
+    // Always send the first, even if the clock reads slightly early.
     const nowUs = forwarder.host.clockUs();
     do this.#forwardFirst(forwarder);
     while (this.#size > 0 && this.#copies[0].dueUs <= nowUs);

@@ -1,26 +1,29 @@
 /** Whether a copy of a message is passed on, and to whom: strategies that decide for each copy by itself. */
 import type { Address, Host } from "../../host.ts";
 
-/** A strategy without memory, shared by all nodes of a network. */
+/** A stateless forwarding strategy, shared by all nodes. */
 export interface Forwarding {
-  /** Whether a received message is passed on. May draw. */
+  /** May consume random numbers. */
   admits(host: Host): boolean;
-  /** Sends a copy. @param from the neighbour that it came from, who gets none; `undefined` for a node's own message */
+  /**
+   * Sends a copy.
+   * @param from the previous hop, which is skipped; `undefined` at the origin
+   */
   send(host: Host, frame: Uint8Array, from: Address | undefined): void;
 }
 
-/** Passes on everything to everyone. */
+/** Forwards every message to all neighbours. */
 export const flooding: Forwarding = {
   admits: () => true,
   send: (host, frame, from) => host.broadcast(frame, 0, from),
 };
 
-/** Passes on to everyone what a coin decides. @param probability in [0, 1] */
+/** Forwards to all neighbours with a probability in [0, 1]. */
 export function coinFlipping(probability: number): Forwarding {
   return { admits: (host) => host.random() < probability, send: flooding.send };
 }
 
-/** Passes on everything to so many neighbours, drawn anew for each message. @param peers at least 1 */
+/** Forwards each message to `peers` (at least 1) random neighbours. */
 export function sampling(peers: number): Forwarding {
   return {
     admits: () => true,
@@ -30,7 +33,7 @@ export function sampling(peers: number): Forwarding {
   };
 }
 
-/** Different neighbours other than `from`, all where there are no more (R. W. Floyd's sampling, CACM 30(9), 1987). */
+/** Samples up to `count` distinct neighbours other than `from` (R. W. Floyd's algorithm, CACM 30(9), 1987). */
 function drawPeers(host: Host, count: number, from: Address | undefined): Address[] {
   const neighbours = host.neighbours();
   const barred = from === undefined ? -1 : neighbours.indexOf(from);
@@ -40,6 +43,6 @@ function drawPeers(host: Host, count: number, from: Address | undefined): Addres
     const place = Math.floor(host.random() * (last + 1));
     drawn.push(drawn.includes(place) ? last : place);
   }
-  // Places count without the barred one: those from there on lie one further.
+  // Skip over the excluded neighbour's index.
   return drawn.map((place) => neighbours[barred >= 0 && place >= barred ? place + 1 : place]);
 }

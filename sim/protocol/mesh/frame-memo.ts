@@ -1,6 +1,6 @@
-/** Decoding each frame once, however many nodes hear it. */
+/** A cache that decodes each frame once, however many nodes receive it. */
 
-/** Whose answer is kept with the bytes, and the answer. */
+/** Keys under which the cache and its result are stored on a frame. */
 const BY = Symbol("memo");
 const ANSWER = Symbol("answer");
 
@@ -8,24 +8,20 @@ type Remembering = Uint8Array & { [BY]?: object; [ANSWER]?: unknown };
 type ErrorKind<E> = new (...values: never[]) => E;
 
 /**
- * Remembers what frames say, with their bytes, which never change, and for as long as the bytes live. (A property of the
- * bytes is read several times faster than a WeakMap, and costs the garbage collector nothing.) It only saves work: the
- * answers are those of the decoder.
+ * Stores the decoder's result as a property of the immutable frame. That is several times faster than a WeakMap and adds no GC work.
+ * Results are the same as without the cache.
  */
 export class FrameMemo<M extends object, E extends Error> {
   readonly #decode: (frame: Uint8Array) => M;
   readonly #errorKind: ErrorKind<E>;
 
-  /**
-   * @param decode throws nothing but errors of `errorKind`
-   * @param errorKind the class of the errors that are answers; others are passed on
-   */
+  /** @param errorKind the class of errors that are cached as results; others propagate */
   constructor(decode: (frame: Uint8Array) => M, errorKind: ErrorKind<E>) {
     this.#decode = decode;
     this.#errorKind = errorKind;
   }
 
-  /** What the frame says, or why it says nothing. */
+  /** The decoded frame, or the decoding error. */
   look(frame: Uint8Array): M | E {
     const remembering: Remembering = frame;
     if (remembering[BY] === this) return remembering[ANSWER] as M | E;
@@ -34,13 +30,13 @@ export class FrameMemo<M extends object, E extends Error> {
     return answer;
   }
 
-  /** What the frame says; `undefined` where it says nothing. */
+  /** The decoded frame; `undefined` on error. */
   messageIn(frame: Uint8Array): M | undefined {
     const answer = this.look(frame);
     return answer instanceof Error ? undefined : answer;
   }
 
-  /** Says beforehand what a frame says. */
+  /** Stores a known result for a frame. */
   teach(frame: Remembering, answer: M | E): void {
     frame[BY] = this;
     frame[ANSWER] = answer;

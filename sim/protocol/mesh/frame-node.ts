@@ -1,4 +1,4 @@
-/** A node that reacts to nothing: the nodes of protocols override the reactions that they need. */
+/** Base class for protocol nodes, with no-op handlers for all events. */
 import type {
   Address,
   PlainData,

@@ -1,10 +1,8 @@
 /**
- * What nodes of a Plumtree tell each other beside messages: a zero byte, then (proto3)
- *
- *     message GossipControl { uint32 kind = 1; string node_id = 2; int64 timestamp = 3; }
- *
- * with kind 1 IHAVE and 2 GRAFT (both name a message) and 3 PRUNE (which does not). The layout is ours: the paper gives
- * none. The zero byte tells these frames from messages: protobuf has no field 0, and no name of a scalar message is empty.
+ * Control frames: a zero byte, then (proto3)
+ * `message GossipControl { uint32 kind = 1; string node_id = 2; int64 timestamp = 3; }`
+ * with kind 1 IHAVE, 2 GRAFT (both identify a message) and 3 PRUNE. The layout is ours; the paper gives none. No data frame starts with
+ * zero: protobuf has no field 0, and scalar messages have nonempty names.
  */
 import { EventError } from "./event-error.ts";
 import { FrameMemo } from "./frame-memo.ts";
@@ -19,7 +17,7 @@ import {
   written,
 } from "./protobuf-fields.ts";
 
-/** A message, as its origin and time name it. */
+/** Identifies a message by origin and timestamp. */
 export interface MessageName {
   /** Never empty. */
   readonly nodeId: string;
@@ -28,11 +26,11 @@ export interface MessageName {
 }
 
 export type GossipControl =
-  /** Ask me if this message does not reach you. */
+  /** Announces a message. */
   | { readonly kind: "ihave"; readonly message: MessageName }
-  /** Send me this message, and those to come. */
+  /** Requests a message and makes the link eager. */
   | { readonly kind: "graft"; readonly message: MessageName }
-  /** I get messages from elsewhere first: announce them from now on. */
+  /** Makes the link lazy. */
   | { readonly kind: "prune" };
 
 const MARK = 0;
@@ -53,14 +51,14 @@ export function encodeControl(control: GossipControl): Uint8Array {
   });
 }
 
-/** Whether a frame claims to be control and no message. */
+/** Whether a frame starts with the control marker. */
 export function isControl(frame: Uint8Array): boolean {
   return frame.length > 0 && frame[0] === MARK;
 }
 
 const memo = new FrameMemo(decode, EventError);
 
-/** What a control frame says, or why it says nothing; the same object for the same bytes object. */
+/** The decoded control frame or the error; cached per frame. */
 export function lookAtControl(frame: Uint8Array): GossipControl | EventError {
   return memo.look(frame);
 }

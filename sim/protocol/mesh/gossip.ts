@@ -1,25 +1,23 @@
 /**
- * Gossip with a limit of hops, as published: the originator sends with TTL − 1; whoever accepts a message passes on a copy
- * with one less, if what it received was above 0. So a message reaches TTL hops at most, and in a flood exactly. A copy is
- * not sent back to where it came from (on a shared medium one broadcast reaches that neighbour anyway).
+ * Hop-limited gossip: flooding, probabilistic, fan-out and counter-based.
+ * As published, the origin sends TTL − 1, and a relay decrements and forwards if the received value is above 0, so a message travels at
+ * most TTL hops. Copies are not sent back to the previous hop, except that a shared medium reaches it anyway.
  */
 import type { Address, Host } from "../../host.ts";
 import { FORWARD_TIMER, type Forwarder, ForwardQueue } from "./forward-queue.ts";
 import type { Forwarding } from "./forwarding.ts";
 import type { Message, MessageCodec, PendingForward, Relay } from "./message.ts";
 
-/** What gossip of every kind is set to. */
 export interface GossipSettings {
-  /** Hops that a message of this node may travel, at least 1. */
+  /** Hop limit of originated messages, at least 1. */
   readonly ttl: number;
-  /** A copy waits for U(0, jitter) µs; 0: none waits. */
+  /** Forwarding delay is U(0, jitter) µs; 0 forwards at once. */
   readonly jitter: number;
 }
 
-/** A copy that is used again once it has been sent. */
 type Copy = { -readonly [key in keyof PendingForward]: PendingForward[key] };
 
-/** Queues in which nothing waits any more, of whichever node, are used again. */
+/** Pool of empty queues, shared by all nodes. */
 const idleQueues: ForwardQueue<Copy>[] = [];
 
 export class Gossip<M extends Message> implements Relay<M>, Forwarder<Copy> {
@@ -27,12 +25,12 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<Copy> {
   private readonly codec: MessageCodec<M>;
   private readonly settings: GossipSettings;
   private readonly forwarding: Forwarding;
-  /** There while something waits: most of the time it does not, and there may be a million nodes. */
+  /** Held only while frames wait, to save memory with up to a million nodes. */
   private queue: ForwardQueue<Copy> | undefined;
 
   /**
-   * @param settings one object for all nodes of a network
-   * @param pending what {@link snapshot} gave before
+   * @param settings shared by all nodes
+   * @param pending a {@link snapshot} to restore
    */
   constructor(
     host: Host,
@@ -88,7 +86,6 @@ export class Gossip<M extends Message> implements Relay<M>, Forwarder<Copy> {
     return this.queue?.pending ?? [];
   }
 
-  /** A copy has waited long enough. */
   forward({ from }: Copy, frame: Uint8Array): void {
     this.send(frame, from);
   }

@@ -1,20 +1,20 @@
-/** What a node does with every frame first: decode it, and drop what it has heard before. */
+/** First stage of a node's receive path: decodes frames and drops duplicates. */
 import { hashOfName } from "../../base/name-index.ts";
 import type { Address, Host } from "../../host.ts";
 import { identityOf, type Message, type MessageCodec, type MessageMemory, type Overhearing } from "./message.ts";
 import { type Remembering, SeenCache } from "./seen-cache.ts";
 
-/** (A SeenCache itself: one of its own would be an object more for each of perhaps a million nodes.) */
+/** Extends SeenCache instead of holding one, which saves an object on each of up to a million nodes. */
 export class Hearing<M extends Message> extends SeenCache implements MessageMemory {
   private readonly host: Host;
   private readonly codec: MessageCodec<M>;
   private readonly overhears: Overhearing<M> | undefined;
-  /** Of the host's name, which lies further away. */
+  /** Hash of the host's name, cached for memory locality. */
   private readonly nameHash: number;
 
   /**
-   * @param overhears told what is heard beside new messages
-   * @param seen what {@link identities} gave before
+   * @param overhears notified of duplicates and control frames
+   * @param seen saved {@link identities} to restore
    */
   constructor(
     host: Host,
@@ -31,8 +31,8 @@ export class Hearing<M extends Message> extends SeenCache implements MessageMemo
   }
 
   /**
-   * The message in a frame if it is new here; `undefined`, and noted, where it does not decode or is known already.
-   * A node's own messages are always known to it. The message is not remembered yet: see {@link remember}.
+   * Returns the frame's message if it is new. Malformed frames and duplicates, including the node's own messages, are counted and give
+   * `undefined`. Call {@link remember} to accept the message.
    */
   hear(frame: Uint8Array, from: Address): M | undefined {
     if (this.overhears?.hearControl(frame, from, this) === true) return undefined;
@@ -48,14 +48,16 @@ export class Hearing<M extends Message> extends SeenCache implements MessageMemo
     return undefined;
   }
 
-  /** From now on, copies of the message are duplicates. */
+  /** Marks a message as seen. */
   remember(message: M): void {
     this.add(message.identity);
     this.heardLast(message.identity);
     this.overhears?.heardFirst(message);
   }
 
-  /** Where nobody overhears, copies of what was heard last change nothing: not even the order in which messages are forgotten. */
+  /**
+   * Without an overhearing relay, further copies of the latest message have no effect, not even on LRU order, so the host may skip them.
+   */
   private heardLast(identity: string): void {
     if (this.overhears === undefined) this.host.ignoreCopiesOf?.(identity);
   }

@@ -1,35 +1,28 @@
-/**
- * Numbers for the identities of messages, so that each node of a network remembers a small integer where a string would
- * have to be. One table serves a whole network: a message that thousands have heard of is one string.
- */
+/** Interning of message identities: one table per network, so that nodes store small integers instead of strings. */
 import { hashOfName, NameIndex } from "../../base/name-index.ts";
 import { NumberChunks } from "./number-chunks.ts";
 
-/** The number of an identity that nobody remembers. */
+/** Returned for an identity that is not in the table. */
 export const UNKNOWN = 0;
 
-/**
- * Numbers are given while someone holds an identity and used again after the last has released it, so the table is no
- * larger than what its holders remember. (A node that is thrown away, as a crash does, releases nothing: what it held
- * keeps its number.) Which number an identity has shows nowhere.
- */
+/** Reference-counted; freed numbers are reused, and their values never affect results. A crashed node does not release its entries. */
 export class IdentityNumbers {
   readonly #numbers = new NameIndex((number) => this.#identities[number]);
-  /** By number: the identity, and how many hold it. Number 0 is nobody's. */
+  /** Indexed by number; 0 is unused. */
   readonly #identities: string[] = [""];
   readonly #holders: number[] = [0];
   readonly #unused: number[] = [];
-  /** Where holders keep their lists of numbers. (What a node held that is thrown away stays here as well.) */
+  /** Shared storage for the caches' lists. A crashed node's chunks are not freed either. */
   readonly chunks = new NumberChunks();
-  /** What was asked for last, and its number: a flood is asked for by one node after the other. */
+  /** One-entry lookup cache: during a flood, node after node looks up the same identity. */
   #lastAsked = "";
   #lastNumber = UNKNOWN;
 
-  /** The name hashed last, of which the same holds. */
+  /** The same for name hashes. */
   #lastName = "";
   #lastNameHash = hashOfName("");
 
-  /** {@link hashOfName}, worked out once for all who hear of a message. */
+  /** {@link hashOfName} with a one-entry cache. */
   nameHash(name: string): number {
     if (name !== this.#lastName) {
       this.#lastName = name;
@@ -38,7 +31,7 @@ export class IdentityNumbers {
     return this.#lastNameHash;
   }
 
-  /** The identity's number, or {@link UNKNOWN} where nobody holds it. */
+  /** The identity's number, or {@link NO_ID}. */
   find(identity: string): number {
     if (identity === this.#lastAsked) return this.#lastNumber;
     const number = this.#numbers.get(identity) ?? UNKNOWN;
@@ -47,7 +40,7 @@ export class IdentityNumbers {
     return number;
   }
 
-  /** The identity's number, from now on held once more. */
+  /** Adds a reference to an identity and returns its number. */
   hold(identity: string): number {
     const known = this.find(identity);
     const number = known === UNKNOWN ? this.#give(identity) : known;
@@ -55,7 +48,7 @@ export class IdentityNumbers {
     return number;
   }
 
-  /** Undoes one {@link hold}. */
+  /** Drops a reference. */
   release(number: number): void {
     if (--this.#holders[number] > 0) return;
     this.#numbers.remove(this.#identities[number]);
@@ -64,12 +57,10 @@ export class IdentityNumbers {
     this.#unused.push(number);
   }
 
-  /** The identity of a number that is held. */
   identityOf(number: number): string {
     return this.#identities[number];
   }
 
-  /** How many identities are held. */
   get size(): number {
     return this.#identities.length - 1 - this.#unused.length;
   }

@@ -1,20 +1,18 @@
-/** Messages that neighbours have announced and that have not come: whom to ask for them, and when. */
+/** Announced messages that have not arrived, with their GRAFT schedule. */
 import type { Address } from "../../host.ts";
 import type { MessageName } from "./gossip-control.ts";
 
-/** Own choice: far above the messages under way at one time; announcements beyond are asked for at once. */
+/** Our choice: far above the messages in flight. On overflow, the oldest is requested at once. */
 const MISSING_MAX = 64;
 
-/** A message announced, as plain data. */
 export type MissingMessage = {
   readonly message: { readonly nodeId: string; readonly timestampMs: number };
-  /** Local time at which the next announcer is asked for it, µs. */
+  /** Local time of the next GRAFT, µs. */
   readonly dueUs: number;
-  /** Who announced it and was not asked yet, in order. */
+  /** Announcers not yet asked, in order. */
   readonly announcers: readonly Address[];
 };
 
-/** Whom to ask for what. */
 export interface Question {
   readonly message: MessageName;
   readonly announcer: Address;
@@ -24,7 +22,7 @@ export class MissingMessages {
   /** In the order of their first announcements. */
   #missing: MissingMessage[];
 
-  /** @param missing what {@link all} gave before */
+  /** @param missing a saved {@link all} to restore */
   constructor(missing: readonly MissingMessage[] = []) {
     this.#missing = [...missing];
   }
@@ -33,7 +31,7 @@ export class MissingMessages {
     return this.#missing;
   }
 
-  /** When the next question is due, local time in µs, or `undefined`. */
+  /** Local time of the next GRAFT, µs, if any. */
   get dueUs(): number | undefined {
     return this.#missing.reduce<number | undefined>(
       (first, { dueUs }) => (first === undefined || dueUs < first ? dueUs : first),
@@ -42,9 +40,9 @@ export class MissingMessages {
   }
 
   /**
-   * A neighbour has announced a message that this node does not know.
-   * @param dueUs when to ask, unless an earlier announcement has set a time
-   * @returns whom to ask at once because there is no room to wait
+   * Records an IHAVE for an unseen message.
+   * @param dueUs when to request it, unless already scheduled
+   * @returns a request to send at once if the list overflowed
    */
   announced(message: MessageName, announcer: Address, dueUs: number): Question | undefined {
     const at = this.#indexOf(message);
@@ -61,15 +59,14 @@ export class MissingMessages {
     return { message: first.message, announcer: first.announcers[0] };
   }
 
-  /** The message has come. */
   came(message: MessageName): void {
     const at = this.#indexOf(message);
     if (at >= 0) this.#missing.splice(at, 1);
   }
 
   /**
-   * The questions due. A message whose last announcer is asked is forgotten: a later announcement begins anew.
-   * @param retryUs when to ask the next announcer, if the message does not come
+   * Returns the due requests. A message is forgotten once its last announcer is asked.
+   * @param retryUs delay before asking the next announcer
    */
   due(nowUs: number, retryUs: number): readonly Question[] {
     const questions: Question[] = [];

@@ -1,30 +1,31 @@
 /**
- * Short lists of positive integers, all in a few shared pages: a list is a chain of chunks of eight words, each a link to
- * the next older chunk and up to seven numbers. Only the chunk of the youngest may have room to spare.
- *
- * A list is told by its youngest chunk and its length, which its owner keeps; an empty one by {@link NO_CHUNK}.
+ * Many short lists of positive integers in shared pages. A list is a chain of eight-word chunks: a link to the next older chunk and up to
+ * seven numbers. Only the newest chunk may be partly filled.
+ * The owner stores a list's newest chunk ({@link NO_CHUNK} if empty) and its length.
  */
 
-/** The chunk of a list that is empty. */
 export const NO_CHUNK = 0;
-/** What {@link NumberChunks.remove} gives where the list does not hold the number. */
+/** Returned by {@link NumberChunks.remove} if the number is absent. */
 export const NOT_HELD = -1;
 
 const WORDS = 8;
 const WORDS_BITS = 3;
 /** Numbers in a chunk; its first word is the link. */
 const FULL = WORDS - 1;
-/** Own choice: 32 KB at a time. */
+/** Our choice: 32 KB pages. */
 const PAGE_BITS = 10;
 const PAGE = 1 << PAGE_BITS;
 
 export class NumberChunks {
   readonly #pages: Int32Array[] = [];
-  /** Chunk 0 stands for none. */
+  /** Chunk 0 is reserved. */
   #used = 1;
   #free = NO_CHUNK;
 
-  /** Adds the youngest number. @returns the list's chunk from now on; its length is one more */
+  /**
+   * Appends a number.
+   * @returns the list's newest chunk
+   */
   push(chunk: number, length: number, number: number): number {
     const filled = length % FULL;
     const youngest = filled === 0 ? this.#take(chunk) : chunk;
@@ -32,10 +33,13 @@ export class NumberChunks {
     return youngest;
   }
 
-  /** Takes a number out. @returns the list's chunk from now on, its length one less; or {@link NOT_HELD} */
+  /**
+   * Removes a number.
+   * @returns the list's newest chunk, or {@link NOT_HELD}
+   */
   remove(chunk: number, length: number, number: number): number {
     if (!this.#holds(chunk, length, number)) return NOT_HELD;
-    // Those younger than it each move one place towards the older ones.
+    // Shift the newer numbers down by one.
     const filled = filledOf(length);
     let younger = 0;
     for (let at = chunk, place = filled; ; at = this.#olderThan(at), place = FULL) {
@@ -66,12 +70,12 @@ export class NumberChunks {
     return found.reverse();
   }
 
-  /** Gives up a whole list. */
+  /** Frees a whole list. */
   drop(chunk: number): void {
     for (let at = chunk; at !== NO_CHUNK; ) at = this.#release(at);
   }
 
-  /** (A loop: the engine's own search is several times slower.) */
+  /** A plain loop is several times faster than the built-in search. */
   #holds(chunk: number, length: number, number: number): boolean {
     for (let at = chunk, place = filledOf(length); at !== NO_CHUNK; at = this.#olderThan(at), place = FULL) {
       const page = this.#pageOf(at);
@@ -112,7 +116,6 @@ function startOf(chunk: number): number {
   return (chunk & (PAGE - 1)) << WORDS_BITS;
 }
 
-/** Numbers in the youngest chunk of a list of this length. */
 function filledOf(length: number): number {
   return length === 0 ? 0 : ((length - 1) % FULL) + 1;
 }

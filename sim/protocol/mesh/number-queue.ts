@@ -1,22 +1,20 @@
 /**
- * A set of positive integers that remembers the order in which they came, in one typed array.
- *
- * The array holds a ring of numbers in the order of arrival, 0 where one was taken out, and after it an open-addressing
- * table of twice as many words that finds a number's place: place + 1, or 0.
+ * An insertion-ordered set of positive integers in one typed array: a ring in insertion order (0 marks a removed entry), followed by an
+ * open-addressing hash table of twice the size that holds ring position + 1, or 0.
  */
 
 const ROOM_AT_FIRST = 128;
 /** 2^32 divided by the golden ratio: spreads consecutive numbers (Knuth, TAOCP vol. 3, 6.4). */
 const SPREAD = 0x9e3779b1 | 0;
 
-/** Numbers of a queue that is just being rebuilt. */
+/** Shared buffer for rebuilding. */
 let rebuilding = new Int32Array(ROOM_AT_FIRST);
 
 export class NumberQueue {
   #words = new Int32Array(3 * ROOM_AT_FIRST);
-  /** Places in the ring, a power of two. */
+  /** Ring size, a power of two. */
   #room = ROOM_AT_FIRST;
-  /** Counts arrivals, and where the oldest of those still in the ring is; both go round after 2^32. */
+  /** Ring counters past the newest entry and at the oldest; both wrap at 2^32. */
   #end = 0;
   #first = 0;
   #size = 0;
@@ -25,7 +23,7 @@ export class NumberQueue {
     return this.#size;
   }
 
-  /** Adds a number that is not in the set, as the youngest. */
+  /** Appends a number that is not in the set. */
   push(number: number): void {
     if (((this.#end - this.#first) | 0) === this.#room) this.#rebuild();
     const place = this.#end & (this.#room - 1);
@@ -35,7 +33,7 @@ export class NumberQueue {
     this.#size++;
   }
 
-  /** Takes a number out; false where it is not in the set. */
+  /** Removes a number; false if absent. */
   remove(number: number): boolean {
     const slot = this.#slotOf(number);
     if (slot < 0) return false;
@@ -46,7 +44,10 @@ export class NumberQueue {
     return true;
   }
 
-  /** Takes the oldest out. @throws RangeError where there is none */
+  /**
+   * Removes the oldest number.
+   * @throws RangeError if empty
+   */
   shift(): number {
     if (this.#size === 0) throw new RangeError("An empty queue has no oldest number.");
     const oldest = this.#words[this.#first & (this.#room - 1)];
@@ -64,13 +65,13 @@ export class NumberQueue {
     return found;
   }
 
-  /** The oldest is always at the ring's first place. */
+  /** Advances past removed entries to the oldest live one. */
   #dropHoles(): void {
     while (this.#first !== this.#end && this.#words[this.#first & (this.#room - 1)] === 0)
       this.#first = (this.#first + 1) | 0;
   }
 
-  /** Closes the holes; where there are few, in twice the room, so that this happens seldom. */
+  /** Compacts the ring, doubling it if more than three quarters full. */
   #rebuild(): void {
     if (rebuilding.length < this.#size) rebuilding = new Int32Array(2 * this.#size);
     let count = 0;
@@ -101,7 +102,7 @@ export class NumberQueue {
     return slot;
   }
 
-  /** Moves up what lies behind the slot because of it, so that no search ends too early (Knuth, 6.4, algorithm R). */
+  /** Backward-shift deletion for linear probing (Knuth, 6.4, algorithm R). */
   #clearSlot(slot: number): void {
     const mask = 2 * this.#room - 1;
     let gap = slot;
@@ -114,7 +115,6 @@ export class NumberQueue {
     this.#words[gap] = 0;
   }
 
-  /** The slot where the search for a number begins. */
   #homeOf(number: number): number {
     return this.#room + ((Math.imul(number, SPREAD) >>> 8) & (2 * this.#room - 1));
   }

@@ -1,12 +1,9 @@
 /**
- * Plumtree, the push-lazy-push multicast tree: messages go to eager neighbours; lazy ones are told that there is a message
- * (IHAVE). Whoever gets a copy of what it has makes the sender lazy and says so (PRUNE), so that the eager links become a
- * tree. Whoever is told of a message that does not come asks for it (GRAFT), which makes that link eager again: the tree
- * heals by itself.
- *
- * Source: J. Leitão, J. Pereira, L. Rodrigues, "Epidemic broadcast trees", SRDS 2007, algorithms 1 and 2. Ours: hops are
- * limited as everywhere (see {@link Gossip}), copies wait for the jitter, announcements are sent one by one, and the tree
- * is not optimised by hops. Every memory is bounded. Neighbours are those that the host names; who dies stays one.
+ * Plumtree (push-lazy-push multicast tree). Eager neighbours get messages, lazy ones get IHAVE. A duplicate triggers PRUNE, which makes the
+ * link lazy, so the eager links form a tree. A missing announced message triggers GRAFT, which repairs the tree.
+ * Source: J. Leitão, J. Pereira, L. Rodrigues, "Epidemic broadcast trees", SRDS 2007, algorithms 1 and 2. Our changes: a hop limit (see
+ * {@link Gossip}), forwarding jitter, unbatched announcements, no hop-count optimisation, bounded state. Neighbours come from the host, and
+ * failed ones are not removed.
  */
 import type { Address, Host } from "../../host.ts";
 import { EventError } from "./event-error.ts";
@@ -15,27 +12,25 @@ import { encodeControl, isControl, lookAtControl, type MessageName } from "./gos
 import type { Message, MessageCodec, MessageMemory, Overhearing, PendingForward, Relay } from "./message.ts";
 import { type MissingMessage, MissingMessages, type Question } from "./missing-messages.ts";
 
-/** What Plumtree is set to. */
 export interface PlumtreeSettings {
-  /** Hops that a message of this node may travel, at least 1. */
+  /** Hop limit of originated messages, at least 1. */
   readonly ttl: number;
-  /** A copy waits for U(0, jitter) µs. */
+  /** Forwarding delay is U(0, jitter) µs. */
   readonly jitter: number;
-  /** µs from the first announcement of a message until it is asked for. */
+  /** Delay from the first IHAVE to GRAFT, µs. */
   readonly graftAfter: number;
   /** µs until the next announcer is asked. */
   readonly graftRetry: number;
-  /** The last messages that it can send to those who ask; at least 1. */
+  /** Recent messages cached for GRAFT requests; at least 1. */
   readonly keep: number;
 }
 
-/** The timer of questions for messages that have not come; {@link ForwardQueue} and the heartbeat have theirs. */
+/** GRAFT timer ID, distinct from those of {@link ForwardQueue} and the heartbeat. */
 export const GRAFT_TIMER = 3;
 
 type KeptMessage = { readonly nodeId: string; readonly timestampMs: number; readonly frame: Uint8Array };
 type PlumtreeForward = PendingForward & { readonly nodeId: string; readonly timestampMs: number };
 
-/** A node's whole state as plain data. */
 export type PlumtreeState = {
   readonly lazy: readonly Address[];
   readonly kept: readonly KeptMessage[];
@@ -56,7 +51,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
   /** Oldest first. */
   readonly #kept: KeptMessage[];
 
-  /** @param state what {@link snapshot} gave before */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, codec: MessageCodec<M>, settings: PlumtreeSettings, state?: PlumtreeState) {
     this.firstTtl = settings.ttl - 1;
     this.host = host;
@@ -125,7 +120,6 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     this.#setTimer();
   }
 
-  /** A copy has waited long enough. */
   forward({ nodeId, timestampMs, from }: PlumtreeForward, frame: Uint8Array): void {
     this.#push({ nodeId, timestampMs, frame }, from);
   }
@@ -167,7 +161,7 @@ export class Plumtree<M extends Message> implements Relay<M>, Forwarder<Plumtree
     if (kept !== undefined) this.host.send(from, kept.frame, 0);
   }
 
-  /** Only neighbours are remembered: there are no more of them than the host names. */
+  /** Only real neighbours are stored, which bounds the set. */
   #makeLazy(from: Address): void {
     if (this.host.neighbours().includes(from)) this.#lazy.add(from);
   }

@@ -1,6 +1,5 @@
 /**
- * Reading and writing of single protobuf fields, over protobufjs's reader and writer: what the schemas of this protocol
- * need, with one kind of error and without code made at run time.
+ * Field-level protobuf helpers over protobufjs's reader and writer, with a single error type and no run-time code generation.
  * Wire format: https://protobuf.dev/programming-guides/encoding/
  */
 import protobuf from "protobufjs/minimal.js";
@@ -10,7 +9,6 @@ export const VARINT = 0;
 export const LENGTH_DELIMITED = 2;
 export const FIXED_32 = 5;
 
-/** The largest value of a `uint32`. */
 const UINT32_MAX = 4_294_967_295;
 
 export type Reader = protobuf.Reader;
@@ -41,31 +39,33 @@ export function requireUint32(count: number): number {
   return count;
 }
 
-/** @throws EventError `malformed` where a string holds half a surrogate pair, which UTF-8 cannot */
+/** @throws EventError `malformed` for a lone surrogate, which UTF-8 cannot encode */
 export function requireText(text: string): string {
   if (!text.isWellFormed()) throw new EventError("malformed", "A text holds half a surrogate pair.");
   return text;
 }
 
-/** The writer of the last message, where that was written to its end: one in the middle of a message cannot be used again. */
+/** Reusable writer; unset during a write, so that a failed one is discarded. */
 let atHand: Writer | undefined;
 
-/** Runs `write` and gives the bytes in an array of their own. @throws EventError `too-long` */
+/**
+ * Runs `write` and returns the bytes in a new array.
+ * @throws EventError `too-long`
+ */
 export function written(write: (writer: Writer) => void): Uint8Array {
   const writer = atHand?.reset() ?? protobuf.Writer.create();
   atHand = undefined;
   write(writer);
   if (writer.pos > EVENT_BYTES_MAX) throw tooLong(writer.pos);
-  // The writer's own `finish` would hand out a part of a pool that is shared with strangers.
+  // `finish` would return a view into a shared pool.
   const bytes = writer.finishInto(new Uint8Array(writer.pos));
   atHand = writer;
   return bytes;
 }
 
 /**
- * Hands every field of a message to `read`, which reads those that it knows and returns false for others; these are
- * skipped, as protobuf demands.
- * @throws EventError and nothing else: `too-long`, `malformed`, or what `read` throws of this kind
+ * Passes each field to `read`, which returns false for unknown ones; those are skipped.
+ * @throws EventError and nothing else: `too-long`, `malformed`, or one thrown by `read`
  */
 export function readFields(bytes: Uint8Array, read: (tag: number, reader: Reader) => boolean): void {
   if (bytes.length > EVENT_BYTES_MAX) throw tooLong(bytes.length);

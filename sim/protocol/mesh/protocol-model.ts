@@ -1,4 +1,4 @@
-/** How a protocol is offered: a model whose settings are data and which makes a {@link Protocol}. */
+/** The interface of protocol definitions: a settings schema and a factory for a {@link Protocol}. */
 
 import type { Key } from "../../base/chance.ts";
 import type { Encoder } from "../../base/encoder.ts";
@@ -10,94 +10,91 @@ import { type Facts, NETWORK_FACTS } from "./facts.ts";
 import type { Machine } from "./machine.ts";
 import type { AlarmLimits, ReportTimes } from "./report-pace.ts";
 
-/** What a protocol may know of the scenario while it is built: the same for every protocol in it. */
+/** Scenario information available while building a protocol. */
 export interface ProtocolContext extends Symbols {
-  /** The network's encoder of samples, or `undefined` where the scenario has none. */
+  /** The network's sample encoder, if any. */
   readonly encoder: Encoder | undefined;
-  /** What all nodes of a network derive alike; left out: a fixed key. */
+  /** Key shared by all nodes; defaults to a fixed one. */
   readonly networkKey?: Key;
   /** ms since the Unix epoch at the start of the run. */
   readonly epochMs: number;
-  /** Who listens: the gateway, every node, or this many nodes. */
+  /** The subscribers: the gateway, every node, or this many nodes. */
   readonly audience: "sink" | "all" | number;
-  /** Which nodes listen, where the audience is a number of them. */
+  /** Identifies the subscribers when `audience` is a number. */
   readonly isAudienceMember?: (name: string) => boolean;
-  /** How often nodes speak, whatever their protocol. Left out: as its own settings say, and maybe never. */
+  /** Scenario-wide bounds on report intervals; if omitted, only the protocol's own settings apply. */
   readonly reportTimes?: ReportTimes;
-  /** The names of those that may pass on what others send, gateways included; left out: every node may. */
+  /** Nodes that may relay, including gateways; defaults to all. */
   readonly relays?: ReadonlySet<string>;
-  /** How many of those who listen sleep through what is sent to all neighbours; left out: none. */
+  /** Subscribers that sleep through broadcasts; defaults to 0. */
   readonly sleepingMembers?: number;
-  /** The limits of a node, which its audience has told it. Left out: nothing is alarming. */
+  /** A node's alarm limits; omitted if there are no alarms. */
   readonly alarmOf?: (node: string) => AlarmLimits | undefined;
-  /** Whether one transmission reaches every neighbour; `undefined` where that is not known. */
+  /** Whether one transmission reaches every neighbour, if known. */
   readonly sharedMedium?: boolean;
-  /** How long a symbol of the radio lasts, µs, where that is LoRa. */
+  /** LoRa symbol time, µs. */
   readonly symbolUs?: number;
-  /** The longest frame that every device of LoRaWAN may send at its data rate, bytes, where the radio is LoRa. */
+  /** On LoRa, the longest frame that every LoRaWAN device may send at its data rate, bytes. */
   readonly lorawanFrameBytes?: () => number;
-  /** Whether nodes sleep, and hear a gateway only after each transmission of their own (LoRaWAN, class A). */
+  /** Whether nodes receive only after their own transmissions (LoRaWAN class A). */
   readonly hearsAfterSending?: boolean;
   /** Whether nodes lose their connections as they sleep. */
   readonly forgetsConnections?: boolean;
-  /** Whether nodes sleep through datagrams that they do not expect, and nobody holds these for them. */
+  /** Whether sleeping nodes miss unexpected datagrams, which are not buffered. */
   readonly missesDatagrams?: boolean;
   /** Whether some radios check the channel at times that a protocol cannot steer. */
   readonly hasUnsteeredChecks?: boolean;
-  /** What computes in the nodes, in their order. Left out where that is not known. */
+  /** Compute capabilities in node order, if known. */
   readonly machines?: () => readonly Machine[];
-  /** How many nodes there are, gateways included, for sentences only. Left out where that is not known. */
+  /** Node count including gateways, if known; for notes only. */
   readonly nodes?: number;
-  /** How many gateways there are; `undefined` where that is not known. */
+  /** Gateway count, if known. */
   readonly gateways?: number;
-  /**
-   * How bytes written to a stream at once travel, for sentences only: in segments, each acknowledged before the next, and in
-   * frames on each hop. Left out where that is not known.
-   */
+  /** Stop-and-wait segments, and frames per hop, for one stream write; for notes only. */
   readonly streamCarriage?: (bytes: number) => { readonly segments: number; readonly frames: number };
-  /** How many frames a datagram of so many bytes takes on each hop, for sentences only. Left out where that is not known. */
+  /** Frames per hop for a datagram of this size; for notes only. */
   readonly datagramFrames?: (bytes: number) => number;
-  /** A reading like most, for sentences only. Left out where no readings are known. */
+  /** A typical reading, if any is known; for notes only. */
   readonly usualValue?: () => number | undefined;
-  /** The time from one reading of a node to the next, µs, for sentences only. Left out where that is not known. */
+  /** Sampling period, µs; for notes only. */
   readonly samplePeriodUs?: number;
-  /** The unit of the sensor's values, for sentences only. */
+  /** The sensor's unit; for notes only. */
   readonly sensorUnit?: string;
 }
 
-/** A silence that a living node of a protocol does not exceed: what tells it from a dead one. */
+/** A heartbeat guarantee: the longest gap between a live node's transmissions, used to detect failures. */
 export interface SignOfLife {
-  /** The longest silence, µs; `sample`: the node speaks with every sample. */
+  /** The longest gap, µs; `sample` if every sample is sent. */
   readonly everyUs: number | "sample";
-  /** Messages, which every member of the audience awaits; or packets of a connection, which its other end alone awaits. */
+  /** `messages` reach every subscriber; `connection` packets reach only the peer. */
   readonly carriedBy: "messages" | "connection";
 }
 
-/** What a language model is asked for: so many users at a time, each for answers of so many tokens. */
+/** Workload of a language model: concurrent users and tokens per answer. */
 export interface AskedAnswers {
   readonly users: number;
   readonly tokens: number;
 }
 
-/** A protocol kind: settings as data, a factory, and what the settings mean in this scenario. */
+/** A protocol definition: settings schema, factory and descriptions. */
 export interface ProtocolModel<G extends Parameters> extends Model<G, ProtocolContext, Protocol> {
-  /** Sentences for the reader of a result ("θ = 0.35 is 21 Hz here"). */
+  /** Explanatory notes for the results ("θ = 0.35 is 21 Hz here"). */
   notes(values: Values<G>, context: ProtocolContext): string[];
-  /** Sentences on what readers would not expect of these settings, said before the run and beside the answer. */
+  /** Warnings about surprising effects of the settings, shown before the run and with the results. */
   warnings?(values: Values<G>, context: ProtocolContext): string[];
-  /** What a living node promises; nothing where silence may last for ever. */
+  /** Heartbeat guarantees; empty if there are none. */
   signsOfLife(values: Values<G>, context: ProtocolContext): readonly SignOfLife[];
-  /** Of a language model. */
+  /** The workload, for language-model protocols. */
   answers?(values: Values<G>): AskedAnswers;
-  /** Whether its messages can carry texts, and several quantities at once, as well as single readings. */
+  /** Whether messages can also carry texts and multi-quantity samples. */
   readonly carriesTexts?: true;
-  /** Whether its nodes work without a sensor, and report to nobody. */
+  /** Whether its nodes run without a sensor or subscribers. */
   readonly needsNoSensor?: true;
-  /** What its nodes note for the record. */
+  /** The counters that its nodes increment. */
   readonly facts: Facts;
 }
 
-/** Fixes a protocol model's exact type, and adds the facts that the network notes of any protocol. */
+/** Defines a protocol, preserving its exact type and adding the network layer's counters. */
 export function defineProtocol<const G extends Parameters>(model: ProtocolModel<G>): ProtocolModel<G> {
   return { ...model, facts: { ...model.facts, ...NETWORK_FACTS } };
 }

@@ -1,51 +1,53 @@
-/** Which reports may wait, and which may not: a node knows the alarm limits of its audience, as firmware does. */
+/** Rate limit on reports, bypassed when an alarm starts or ends. As in firmware, nodes are configured with the alarm limits. */
 import { RateOfChange } from "../../base/rate-of-change.ts";
 import type { PlainData } from "../../host.ts";
 
-/** When nodes speak at the latest, and at the soonest: what the audience asks of every protocol alike. */
+/** Bounds on report intervals, applied equally to all protocols. */
 export interface ReportTimes {
-  /** Reports of changes are at least so far apart, µs. */
+  /** Minimum interval between change reports, µs. */
   readonly apartUs: number;
-  /** The longest silence of a living node, µs; `undefined`: it may last for ever. */
+  /** Maximum interval between a live node's messages, µs; `undefined` for no limit. */
   readonly silenceUs: number | undefined;
 }
 
-/** A reading that is due just then goes first, so that no sign of life is sent beside it, µs. Own choice. */
+/** Our choice: delays the heartbeat so that a reading due at the same time replaces it. */
 const READING_FIRST_US = 1_000_000;
 
-/** After which silence a node gives a sign of life where its protocol's own settings leave that open, µs; `undefined`: never. */
+/** Heartbeat interval for protocols that set none, µs; `undefined` for never. */
 export function silenceUsOf({ reportTimes }: { readonly reportTimes?: ReportTimes }): number | undefined {
   const silenceUs = reportTimes?.silenceUs;
   return silenceUs === undefined ? undefined : silenceUs + READING_FIRST_US;
 }
 
-/** When a reading is alarming: outside of [low, high], or where it changes by `change` within `withinUs`. */
+/** An alarm condition: outside [low, high], or a change of `change` within `withinUs`. */
 export type AlarmLimits =
   | { readonly low: number; readonly high: number }
   | { readonly change: number; readonly withinUs: number };
 
-/** What protocols are told for it. */
 interface PaceContext {
   readonly reportTimes?: ReportTimes;
   readonly alarmOf?: (node: string) => AlarmLimits | undefined;
 }
 
 export interface PaceSettings {
-  /** Reports are at least so far apart, µs. */
+  /** Minimum interval between reports, µs. */
   readonly apartUs: number;
-  /** The limits of each node, by its name; left out: nothing is alarming. */
+  /** Alarm limits by node name, if any. */
   readonly alarmOf?: ((node: string) => AlarmLimits | undefined) | undefined;
 }
 
-/** @param reports whether nodes report changes, which can come too close together, or every sample */
+/**
+ * Derives the settings from the scenario.
+ * @param reports only `changes` are rate-limited
+ */
 export function paceOf({ reportTimes, alarmOf }: PaceContext, reports: "changes" | "samples"): PaceSettings {
   return { apartUs: reports === "samples" ? 0 : (reportTimes?.apartUs ?? 0), alarmOf };
 }
 
-/** `now`: the audience learns by it that an alarm has begun or is over. `soon`: it may wait for others. `later`: it is too early. */
+/** `now`: an alarm starts or ends. `soon`: may be batched. `later`: rate-limited. */
 export type Haste = "now" | "soon" | "later";
 
-/** As long as the value holds; as a number that JSON has. */
+/** Stands for infinity, which JSON lacks. */
 const ALWAYS_US = Number.MAX_SAFE_INTEGER;
 const US_PER_MS = 1000;
 
@@ -58,9 +60,9 @@ export class ReportPace {
   readonly #apartUs: number;
   readonly #limits: AlarmLimits | undefined;
   readonly #rate: RateOfChange | undefined;
-  /** Until when the reading looked at last is alarming, µs; 0: it is not. */
+  /** End of the alarm for the last classified reading, µs; 0 if none. */
   #seenUs = 0;
-  /** The same of the one reported last; `undefined`: the audience knows of none. */
+  /** The same for the last reported reading; `undefined` if none was delivered. */
   #toldUs: number | undefined;
 
   constructor({ apartUs, alarmOf }: PaceSettings, node: string, state?: PlainData) {
@@ -72,22 +74,25 @@ export class ReportPace {
     this.#toldUs = saved?.toldUs ?? undefined;
   }
 
-  /** How a reading that is worth a report has to go. @param lastMs the time stamp of the last report */
+  /**
+   * Urgency of a reading that is due.
+   * @param lastMs timestamp of the last report
+   */
   look(value: number, takenAtUs: number, lastMs: number): Haste {
     if (this.#limits !== undefined) {
       this.#seenUs = this.#alarmedUntilUs(value, takenAtUs);
       if (this.#toldUs === undefined || this.#toldUs > takenAtUs !== this.#seenUs > takenAtUs) return "now";
     }
-    // Time stamps run ahead of the clock where several readings come within one millisecond.
+    // Timestamps run ahead of the clock if several readings fall in one millisecond.
     return this.#apartUs > 0 && takenAtUs - lastMs * US_PER_MS < this.#apartUs ? "later" : "soon";
   }
 
-  /** The reading looked at last is reported, or is on its way. */
+  /** Marks the last classified reading as reported. */
   reported(): void {
     this.#toldUs = this.#seenUs;
   }
 
-  /** What was reported last was dropped. */
+  /** Call when the last report was dropped. */
   dropped(): void {
     this.#toldUs = undefined;
   }

@@ -1,4 +1,4 @@
-/** The way that messages take: one rule for all protocols whose nodes pass them on. */
+/** The `route` setting: a tree to the gateway, or flooding. */
 import { setting, type Value } from "../../base/parameters.ts";
 import { type ProtocolContext, ProtocolSettingError } from "./protocol-model.ts";
 
@@ -14,8 +14,8 @@ export const ROUTE_PARAMETER = setting({
 type RouteSetting = Value<typeof ROUTE_PARAMETER>;
 
 /**
- * The way messages take where the settings leave it open: a tree leads to the gateway only.
- * @throws ProtocolSettingError where a tree is asked for and others than the gateway listen, or there is no gateway
+ * Resolves the route; the default is a tree if the gateway is the only subscriber.
+ * @throws ProtocolSettingError for a tree with other subscribers or no gateway
  */
 export function routeFor(route: RouteSetting, context: ProtocolContext): Route {
   const chosen = route ?? (context.audience === "sink" ? "tree" : "flood");
@@ -36,7 +36,10 @@ export function routeFor(route: RouteSetting, context: ProtocolContext): Route {
   return chosen;
 }
 
-/** Which way messages take, and why where the settings leave it open. @param what travels, in the plural */
+/**
+ * Describes the route, and why it was chosen if it is the default.
+ * @param what plural noun for the messages
+ */
 export function routeNote(
   what: string,
   { route, ttl }: { readonly route: RouteSetting; readonly ttl: number },
@@ -48,7 +51,7 @@ export function routeNote(
   return `${what} ${way}, since ${isTree ? "it alone listens" : "others than the gateway listen"} (route).`;
 }
 
-/** Says where a way to flood is set, and nothing is flooded, or where a flood does not reach who listens. */
+/** Warns if `forward` has no effect, or if subscribers sleep through floods. */
 export function routeWarnings(
   { route, forward }: { readonly route: RouteSetting; readonly forward: { readonly kind: string } },
   context: ProtocolContext,

@@ -1,14 +1,14 @@
-/** What a node has heard of lately: a bounded set of identities from which the least recently used one falls out. */
+/** Duplicate detection: a bounded LRU set of message identities per node, over one shared table of interned identities. */
 import { type IdentityNumbers, UNKNOWN } from "./identity-numbers.ts";
 import { NO_CHUNK, NOT_HELD } from "./number-chunks.ts";
 import { NumberQueue } from "./number-queue.ts";
 
-/** Own choice: searching so many takes about as long as a table, which with its buffer takes several times the memory. */
+/** Our choice: a linear search of this many is about as fast as a hash table, which takes several times the memory. */
 const FEW = 64;
 
-/** What the caches of a network have in common. */
+/** Shared by all caches of a network. */
 export interface Remembering {
-  /** Messages remembered, at least 1. */
+  /** Capacity, at least 1. */
   readonly seenCache: number;
   readonly identities: IdentityNumbers;
 }
@@ -17,36 +17,33 @@ export class SeenCache {
   protected readonly shared: Remembering;
   /** The number of the most recently used. */
   private newest = UNKNOWN;
-  /** No number above it was ever here. News has such a number, as a rule: then nothing is searched. */
+  /** Highest number ever added. New messages usually exceed it, which avoids a search. */
   private highest = UNKNOWN;
-  /** The others in the order of use: a chain of chunks in the many nodes that hear of few messages … */
+  /** The other entries in LRU order, as a chunked list while there are few. */
   private chunk = NO_CHUNK;
   private length = 0;
-  /** … and a queue that finds them where they are more. */
+  /** Replaces the list when it grows large. */
   private many: NumberQueue | undefined;
 
-  /**
-   * @param shared one object for all nodes of a network
-   * @param identities what {@link identities} gave before, oldest first
-   */
+  /** @param identities saved {@link identities} to restore, oldest first */
   constructor(shared: Remembering, identities: readonly string[] = []) {
     if (!(shared.seenCache >= 1)) throw new RangeError(`A cache of ${shared.seenCache} identities remembers nothing.`);
     this.shared = shared;
     for (const identity of identities) this.add(identity);
   }
 
-  /** Whether the identity is known; asking makes it the most recently used. */
+  /** Whether the identity is cached; a hit makes it the most recently used. */
   has(identity: string): boolean {
     const number = this.shared.identities.find(identity);
     if (number === UNKNOWN || number > this.highest) return false;
-    // In a flood the newest identity is heard again and again: it need not be moved.
+    // Fast path: in a flood, the newest identity recurs.
     if (number === this.newest) return true;
     if (!this.takeOut(number)) return false;
     this.use(number);
     return true;
   }
 
-  /** Makes an identity known that is not, and the most recently used. */
+  /** Adds an identity that is not yet cached. */
   add(identity: string): void {
     const { identities, seenCache } = this.shared;
     const number = identities.hold(identity);

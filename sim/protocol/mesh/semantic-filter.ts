@@ -1,31 +1,27 @@
-/** The semantic filter: silence is the default, and a state leaves the node only when its meaning has changed. */
+/** The semantic filter, which transmits a state only when its embedding has moved by more than θ, and its threshold setting. */
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import type { SampleBlock } from "../../host.ts";
 
-/** What is news. */
 export interface NewsRule {
   readonly encoder: Encoder;
   /** θ, a cosine distance in [0, 2]. */
   readonly threshold: number;
 }
 
-/**
- * Whether a state of a node's own must be transmitted: it is the first, or farther than θ from the last that was transmitted
- * (or, in a mesh, accepted).
- */
+/** Whether to transmit a local state: it is the first, or farther than θ from the last one transmitted (or, with mesh scope, accepted). */
 export function isNews({ encoder, threshold }: NewsRule, state: Codeword, last: Codeword | undefined): boolean {
   if (last === undefined) return true;
-  // Interned codewords: the very same object is at distance 0, which is never above θ.
+  // Codewords are interned, and distance 0 never exceeds θ.
   if (state === last) return false;
   return encoder.distance(state, last) > threshold;
 }
 
-/** Whether a state received is near the last one (distance < θ), and so not accepted in a mesh. */
+/** Whether a received state is within θ of the last one, and so rejected with mesh scope. */
 export function isNear({ encoder, threshold }: NewsRule, state: Codeword, last: Codeword | undefined): boolean {
   return last !== undefined && encoder.distance(state, last) < threshold;
 }
 
-/** The index in [from, to) of the first sample that is news, or `to`. Pure. */
+/** Index in [from, to) of the first sample to transmit, or `to`. Pure. */
 export function firstNews(
   rule: NewsRule,
   { values, labels }: SampleBlock,

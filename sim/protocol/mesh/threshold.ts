@@ -1,4 +1,4 @@
-/** The threshold of the semantic filter: as a setting, and in the sensor's own unit. */
+/** The `threshold` setting. */
 import type { Encoder } from "../../base/encoder.ts";
 import { setting } from "../../base/parameters.ts";
 import { type ProtocolContext, ProtocolSettingError } from "./protocol-model.ts";
@@ -13,9 +13,9 @@ export const THRESHOLD_PARAMETER = setting({
 });
 
 /**
- * The encoder that gives samples a meaning.
- * @param who compares meanings, at the start of a sentence
- * @throws ProtocolSettingError where the scenario has none
+ * The scenario's encoder.
+ * @param subject starts the error message
+ * @throws ProtocolSettingError if there is none
  */
 export function requireEncoder(who: string, context: ProtocolContext): Encoder {
   if (context.encoder !== undefined) return context.encoder;
@@ -31,7 +31,7 @@ function exampleFor({ texts, quantities }: ProtocolContext): string {
   return quantities === undefined ? "{ kind: level-hdc, range: [20 Hz, 80 Hz] }" : "{ kind: level-bundle }";
 }
 
-/** What θ means on this sensor; nothing where the encoder cannot tell. */
+/** Explains θ in the sensor's terms; empty if the encoder cannot convert it. */
 export function thresholdNotes(
   threshold: number,
   encoder: Encoder,
@@ -65,7 +65,7 @@ function percent(share: number): number {
   return Number((100 * share).toPrecision(3));
 }
 
-/** Levels round: two values have to lie so many levels apart, which is half a level more or less than their difference. */
+/** Describes the mean effective deadband, since quantisation shifts it by up to half a level. */
 function levelsInWords(deadband: number, levelWidth: number | undefined, unit: string): string {
   if (levelWidth === undefined) return "";
   const levels = Math.floor(deadband / levelWidth + 1e-9) + 1;

@@ -1,4 +1,4 @@
-/** When a node's messages are from, as it tells others. With its name that is what tells messages apart. */
+/** Strictly increasing message timestamps for one node. With the node's name they identify its messages. */
 import { US_PER_MS } from "../../base/units.ts";
 import type { Host } from "../../host.ts";
 
@@ -8,8 +8,8 @@ export class TimeStamps {
   #saidMs: number;
 
   /**
-   * @param lastMs see {@link lastMs}; left out: none was given
-   * @param saidMs see {@link saidMs}; left out: the same
+   * @param lastMs the last wall-clock timestamp, when restoring
+   * @param saidMs its monotonic equivalent
    */
   constructor(host: Pick<Host, "timeOfDayUs">, lastMs = 0, saidMs = lastMs) {
     this.#host = host;
@@ -17,20 +17,19 @@ export class TimeStamps {
     this.#saidMs = saidMs;
   }
 
-  /** The last one, ms since the Unix epoch, as messages tell it. */
+  /** The last timestamp as sent, ms since the Unix epoch. */
   get lastMs(): number {
     return this.#lastMs;
   }
 
-  /** The same by {@link Host.clockUs}, which nobody sets: spans are measured from it. */
+  /** The same on {@link Host.clockUs}, which never jumps; use it for intervals. */
   get saidMs(): number {
     return this.#saidMs;
   }
 
   /**
-   * That of the next message: its time, or the ms after the last stamp where that was used up. It grows also where the time of day
-   * is set back, until that has caught up: no two messages are taken for one.
-   * @param clockUs when it is from, by {@link Host.clockUs}
+   * The next timestamp: the wall-clock time, but at least 1 ms after the last, even if the clock was set back.
+   * @param clockUs the message's time on {@link Host.clockUs}
    */
   next(clockUs: number): number {
     this.#saidMs = following(this.#saidMs, clockUs);
@@ -39,7 +38,7 @@ export class TimeStamps {
   }
 }
 
-/** What a node tells others of an instant of its clock. */
+/** Converts a node's local clock time to its wall-clock time. */
 export function timeOfDayUs(host: Pick<Host, "timeOfDayUs">, clockUs: number): number {
   return host.timeOfDayUs?.(clockUs) ?? clockUs;
 }

@@ -1,14 +1,11 @@
-/** Hop by hop towards the gateway, along the tree that the network layer has computed. */
+/** Hop-by-hop forwarding to the gateway along the network layer's routing tree. */
 import type { Host } from "../../host.ts";
 import type { Message, MessageCodec, Relay } from "./message.ts";
 
-/**
- * Hops that a message may take along the tree: the default hop limit of IP (RFC 1700, "IP time to live"). A tree has no
- * loops, so the limit only guards against a route that changes under way.
- */
+/** Hop limit on the tree: IP's default (RFC 1700, "IP time to live"). It only guards against transient loops while routes change. */
 export const TREE_HOPS_MAX = 64;
 
-/** Relays pass messages on and do not read them: what they carry is for the gateway. Nothing waits here. */
+/** Forwards at once, and delivers only at the gateway. */
 export class TreeRoute<M extends Message> implements Relay<M> {
   private readonly host: Host;
   private readonly codec: MessageCodec<M>;

@@ -1,18 +1,18 @@
-/** The engine trusts its protocols, for speed. The user's own get a host that refuses a wrong call where it is made. */
+/** A `Host` wrapper that validates the calls of user-defined protocols. Built-in protocols skip the checks for speed. */
 import type { Host, Work } from "../../host.ts";
 
-/** Timers that one node may set without time passing. Own choice: far more than any protocol needs. */
+/** Our choice: timers that a node may set without time advancing; far more than any protocol needs. */
 const TIMERS_AT_ONCE_MAX = 100_000;
 
-/** What a node can know of. */
+/** Valid ranges of arguments. */
 export interface Bounds {
   /** Addresses are below this. */
   readonly nodes: number;
-  /** The ordinal of its latest sample. */
+  /** The ordinal of the node's latest sample. */
   lastOrdinal: number;
 }
 
-/** The same host, with checks. It copies frames, so that the caller may use its own again. */
+/** Wraps a host with argument checks. Frames are copied, so the caller may reuse its buffers. */
 export function checkedHost(host: Host, bounds: Bounds): Host {
   const calls: { [name: PropertyKey]: unknown } = {
     ...sending(host, bounds),
@@ -35,7 +35,7 @@ function sending(host: Host, { nodes }: Bounds): Pick<Host, "send" | "broadcast"
     return new Uint8Array(frame);
   };
   return {
-    neighbours: () => [...host.neighbours()], // all protocols share the list
+    neighbours: () => [...host.neighbours()], // copied, since the list is shared
     send(to, frame, token = 0) {
       need(isCount(to) && to < nodes, "send", "the address of a neighbour", to);
       host.send(to, copyOf("send", frame), token);
@@ -83,7 +83,7 @@ function recording(host: Host, bounds: Bounds): Pick<Host, "published" | "delive
   };
 }
 
-/** Whether it can be booked. */
+/** Whether a value is a valid {@link Work}. */
 export function isWork(work: Work | undefined): boolean {
   return [work?.operations, work?.bytes].every((amount) => Number.isFinite(amount) && amount! >= 0);
 }

@@ -1,6 +1,6 @@
-/** What a module of the user's own exports: a protocol, or a model of a part. */
+/** Recognises the exports of user modules: custom protocols and component models. */
 
-/** The settings whose kinds can come from modules. */
+/** The settings that accept a user module. */
 export const OWN_FAMILIES = [
   "protocol",
   "board",
@@ -15,12 +15,12 @@ export const OWN_FAMILIES = [
 
 export type OwnFamily = (typeof OWN_FAMILIES)[number];
 
-/** Marks what a module exports. */
+/** Tag on a user module's export. */
 export interface OwnKind<F extends OwnFamily = OwnFamily> {
   readonly ownKind: F;
 }
 
-/** Whether a value is such a kind. */
+/** Whether a value is a custom protocol or model. */
 export function isOwnKind(exported: unknown): exported is OwnKind {
   return OWN_FAMILIES.includes((exported as Partial<OwnKind> | null | undefined)?.ownKind as OwnFamily);
 }

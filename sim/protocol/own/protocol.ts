@@ -1,4 +1,4 @@
-/** Protocols of one's own: what they may leave out is filled in, and then they are as any other. */
+/** `defineProtocol` for user-defined protocols: validates them and fills in defaults. */
 import type { Parameters, Values } from "../../base/parameters.ts";
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../host.ts";
 import type { ProtocolContext, ProtocolModel } from "../mesh/protocol-model.ts";
@@ -6,36 +6,39 @@ import * as model from "../mesh/protocol-model.ts";
 import { type Bounds, checkedHost, isWork } from "./checked-host.ts";
 import type { OwnKind } from "./kind.ts";
 
-/** The reactions of a node. What is left out does nothing; without `scanSamples` the node looks at every sample. */
+/** A node's event handlers. Omitted ones do nothing; without `scanSamples`, every sample is passed to `onSample`. */
 export interface NodeReactions extends Partial<ProtocolNode> {
-  /** Takes back what `snapshot` gave, where settings change during a run or a fault spares the memory. */
+  /** Restores a `snapshot`, after a mid-run change of settings or a fault that preserves memory. */
   restore?(state: PlainData): void;
-  /** For `explain`: the change that this reading would be now, and above which it is sent. It must change nothing. */
+  /** For `explain`: this reading's change, and the threshold for sending it. Must have no side effects. */
   compare?(value: number): { readonly found: number; readonly limit: number } | undefined;
 }
 
-/** A protocol by its settings and by what a node does. */
+/** A user-defined protocol: its settings and node behaviour. */
 export interface ProtocolDefinition<G extends Parameters>
   extends Partial<Pick<ProtocolModel<G>, "source" | "notes" | "warnings" | "signsOfLife" | "facts">>,
     Pick<ProtocolModel<G>, "summary" | "carriesTexts" | "needsNoSensor"> {
-  /** Its settings, with units, bounds and defaults; left out: none. */
+  /** Its settings, with units, bounds and defaults; none by default. */
   readonly parameters?: G;
-  /** Makes a node. All of its state belongs in here, since a network has many nodes, and a program many runs. */
+  /** Creates a node. Keep all state in here, since one process runs many nodes and runs. */
   node(host: Host, settings: Values<G>, context: ProtocolContext): NodeReactions;
-  /** What holds for all nodes: the work for each sample (left out: none), whether they use datagrams or streams. */
+  /** Properties of all nodes: work per sample (none by default) and use of datagrams or streams. */
   traits?(settings: Values<G>, context: ProtocolContext): Partial<Omit<Protocol, "create" | "restore">>;
 }
 
-/** A protocol that scenarios can name by the file it is in, and programs give to `run` and `sweep`. */
+/** A protocol that scenarios can name by file path, and programs can pass to `run` and `sweep`. */
 export interface OwnProtocol<G extends Parameters = Parameters> extends ProtocolModel<G>, OwnKind<"protocol"> {
-  /** The calls that led to its definition, as an error lists them: threads find its file by them. */
+  /** Stack trace of the definition, from which worker threads locate its file. */
   readonly definedAt: string;
 }
 
 const MEMBERS =
   "summary source parameters node traits notes warnings signsOfLife facts carriesTexts needsNoSensor".split(" ");
 
-/** Defines a protocol of one's own, as the default export of its file. @throws Error where it has no `node`, or an unknown member */
+/**
+ * Defines a custom protocol, to be its file's default export.
+ * @throws Error if `node` is missing or a member is unknown
+ */
 export function defineProtocol<const G extends Parameters = Record<never, never>>(
   protocol: ProtocolDefinition<G>,
 ): OwnProtocol<G> {
@@ -86,7 +89,7 @@ const IDLE: Required<ProtocolNode> = {
 
 const REACTIONS = Object.keys(IDLE) as (keyof ProtocolNode)[];
 
-/** What types would have told, were they checked. @param isRestored whether the node is to go on from a snapshot */
+/** Run-time type check of a node's handlers; returns the problem, if any. */
 function wrongIn(node: NodeReactions, isRestored: boolean): string | undefined {
   if (typeof node !== "object" || node === null || "then" in node)
     return "node() has to return the node's reactions at once: { onSample, onFrame, … }";
@@ -99,12 +102,12 @@ function wrongIn(node: NodeReactions, isRestored: boolean): string | undefined {
   return undefined;
 }
 
-/** No code of the user's is running, so the error names the place of the definition. */
+/** No user code is on the stack, so the error points at the definition. */
 function misdefined(message: string, definedAt: string): Error {
   return Object.assign(new Error(message), { stack: definedAt });
 }
 
-/** All reactions. Frames are the node's own to keep or change: the engine uses its buffers again. */
+/** Fills in missing handlers. Frames are copied, since the engine reuses its buffers. */
 function completed(node: NodeReactions, bounds: Bounds, definedAt: string): ProtocolNode {
   const all = Object.fromEntries(REACTIONS.map((name) => [name, node[name]?.bind(node) ?? IDLE[name]])) as typeof IDLE;
   return {

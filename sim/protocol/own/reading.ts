@@ -1,23 +1,26 @@
-/** Readings as bytes, for protocols of one's own that need no format of their own. */
+/** A ready-made reading codec for custom protocols. */
 import { encodeScalar, scalarCodec } from "../baseline/scalar-message.ts";
 
 /** One reading of a node. */
 export interface Reading {
   /** The name of the node that measured it. */
   readonly node: string;
-  /** ms since the Unix epoch: with `node` its identity. */
+  /** ms since the Unix epoch; with `node`, identifies the reading. */
   readonly timestampMs: number;
   readonly value: number;
-  /** How many more times it may be passed on, 0 to 255. */
+  /** Remaining hops, 0 to 255. */
   readonly hopsLeft: number;
 }
 
-/** A reading in 12 bytes and its node's name, as the protocol `send-all` writes it. @throws Error where something does not fit */
+/**
+ * Encodes a reading in 12 bytes plus the node's name, as `send-all` does.
+ * @throws Error if a field does not fit
+ */
 export function encodeReading({ node, hopsLeft, ...said }: Reading): Uint8Array {
   return encodeScalar({ ...said, nodeId: node, ttl: hopsLeft });
 }
 
-/** The reading in a frame; `undefined` where there is none. */
+/** Decodes a reading; `undefined` if malformed. */
 export function decodeReading(frame: Uint8Array): Reading | undefined {
   const message = scalarCodec.decode(frame);
   if (message === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** The kinds of Resonance that a scenario can name. A new one needs a file and a line here. */
+/** Registry of Resonance protocols by scenario name. A new one needs a file and a line here. */
 import { asking } from "./asking/asking.ts";
 import { inference } from "./inference/inference.ts";
 import { latentStream } from "./latent/latent-stream.ts";

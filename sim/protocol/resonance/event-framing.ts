@@ -1,4 +1,4 @@
-/** How a semantic event is put on the wire: as the bare protobuf message, or as the one I8 slice of a Think V-Frame. */
+/** Wire framing of semantic events: bare protobuf, or the single I8 slice of a Think V-Frame. */
 import { EventError } from "../mesh/event-error.ts";
 import { FrameMemo } from "../mesh/frame-memo.ts";
 import type { MessageCodec } from "../mesh/message.ts";
@@ -13,13 +13,12 @@ import { byteSlice } from "./vframe/tensor.ts";
 
 /** An event as received. */
 export interface FramedEvent extends SemanticEvent {
-  /** The embedding space that its V-Frame names; absent where it came bare. */
+  /** The V-Frame's embedding space; absent for bare events. */
   readonly spaceHash32?: number;
 }
 
-/** Events as bytes, for their origin and for relays. */
 export interface EventFraming extends MessageCodec<FramedEvent> {
-  /** The bytes to send for an encoded event whose vector is in this space. */
+  /** Frames an encoded event whose vector is in the given space. */
   wrap(event: Uint8Array, spaceHash32: number): Uint8Array;
 }
 
@@ -38,7 +37,7 @@ function wrap(event: Uint8Array, spaceHash32: number): Uint8Array {
   return encodeFrame({ ...think(byteSlice(event)), ...header });
 }
 
-/** With the copy to forward, which all who received the same frame share. */
+/** Also caches the forwarded copy, shared by all receivers of the frame. */
 type Unwrapped = FramedEvent & { readonly bare: SemanticEvent; copy?: Uint8Array };
 
 /** @throws FrameError */

@@ -1,4 +1,4 @@
-/** A node that adds one part of the stack to another node, and hands on every reaction that is not its own. */
+/** Base class for a protocol layer that wraps another node and delegates the events that it does not handle. */
 import type { Address, ProtocolNode, SampleBlock, SendOutcome } from "../../host.ts";
 import type { Comparing, Comparison } from "../mesh/comparing.ts";
 import { FrameNode } from "../mesh/frame-node.ts";

@@ -1,12 +1,8 @@
 /**
- * The older published event, for point-to-point use: `resonance.SemanticEvent` (proto3).
- *
- *     message SemanticEvent { string source_id = 1; int64 created_at = 2; repeated float embedding = 3;
- *                             string debug_label = 4; }
- *
- * Source: nick-yudin/resonance-protocol, reference_impl/python/basic/resonance.proto. Its stamp counts seconds and it
- * carries no TTL, so it cannot travel a mesh. Both schemas use the same field numbers: which one bytes are written in
- * cannot be told from the bytes.
+ * Codec for the older published point-to-point event, `resonance.SemanticEvent` (proto3):
+ * `message SemanticEvent { string source_id = 1; int64 created_at = 2; repeated float embedding = 3; string debug_label = 4; }`
+ * Source: nick-yudin/resonance-protocol, reference_impl/python/basic/resonance.proto. It has second resolution and no TTL, so it cannot be
+ * used in a mesh. It shares field numbers with `sep.SemanticEvent`, so the bytes do not reveal the schema.
  */
 import { EventError } from "../mesh/event-error.ts";
 import {
@@ -50,7 +46,10 @@ export function encodePointEvent(event: PointEvent): Uint8Array {
   });
 }
 
-/** The embedding may be packed or not, as proto3 readers must accept both. @throws EventError and nothing else */
+/**
+ * Decodes an event; accepts packed and unpacked embeddings, as proto3 requires.
+ * @throws EventError and nothing else
+ */
 export function decodePointEvent(bytes: Uint8Array): PointEvent {
   let sourceId = "";
   let createdAtS = 0;

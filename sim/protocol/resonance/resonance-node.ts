@@ -1,6 +1,5 @@
 /**
- * A Resonance node: it encodes every sample, stays silent while the meaning is that of the last state, and else tells
- * its neighbours, who tell theirs.
+ * A Resonance node: encodes every sample, suppresses it while it is within θ of the last state, and otherwise sends it through the mesh.
  */
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import type { Address, Host, PlainData, SampleBlock } from "../../host.ts";
@@ -18,26 +17,26 @@ import { encodeEvent } from "./semantic-event.ts";
 import type { StateCodec } from "./state-vectors.ts";
 import { VectorError } from "./vector/packing.ts";
 
-/** What all nodes of a network have in common. */
+/** Configuration shared by all nodes. */
 export interface ResonanceNetwork extends FloodSettings {
-  /** After this silence a node sends its last state again, µs; `undefined`: never. */
+  /** Idle time after which the last state is resent, µs; `undefined` for never. */
   readonly heartbeatUs: number | undefined;
   readonly encoder: Encoder;
-  /** What may wait, and what may not. */
+  /** Rate limit and alarm priority. */
   readonly pace: PaceSettings;
   readonly vectors: StateCodec;
   readonly framing: EventFraming;
   readonly identities: IdentityNumbers;
-  /** θ. */
+  /** θ, a cosine distance. */
   readonly threshold: number;
   readonly route: "flood" | "tree";
-  /** Whether states received count as known (`mesh`), or only those transmitted (`own`). */
+  /** Whether the filter's reference includes received states (`mesh`) or only transmitted ones (`own`). */
   readonly scope: "own" | "mesh";
-  /** How many accepted states a received one is compared with by semantic dedup; 0: off. */
+  /** Accepted states that semantic dedup compares against; 0 disables it. */
   readonly dedupDepth: number;
 }
 
-/** A node's whole state as plain data. Vectors are their components, one byte each. */
+/** A node's snapshot. Vectors are stored as one byte per component. */
 export type ResonanceState = {
   readonly last: Uint8Array | null;
   readonly sent: { readonly components: Uint8Array; readonly ordinal: number } | null;
@@ -50,29 +49,29 @@ export type ResonanceState = {
   readonly pace?: PlainData;
 };
 
-/** The timer of the heartbeat; {@link Gossip} has its own. */
+/** Heartbeat timer ID; {@link Gossip} uses another. */
 export const HEARTBEAT_TIMER = 2;
 const NONE: readonly Codeword[] = [];
 
 export class ResonanceNode extends FrameNode {
   private readonly host: Host;
   private readonly network: ResonanceNetwork;
-  /** The last state transmitted or, in a mesh, accepted: what others are compared with. */
+  /** The filter's reference: the last state transmitted or, with mesh scope, accepted. */
   private last: Codeword | undefined;
   private readonly pace: ReportPace;
   private readonly hearing: Hearing<FramedEvent>;
   private readonly relay: Relay<FramedEvent>;
-  /** The last state of this node's own that it transmitted: what a heartbeat repeats. */
+  /** The last local state transmitted; heartbeats repeat it. */
   private sent: Codeword | undefined;
-  /** The sample that it was. */
+  /** Its sample ordinal. */
   private sentOrdinal: number;
-  /** Whether that state has not left yet, because the node is not aligned. */
+  /** Whether that state is held back until the node is aligned. */
   private isHeld: boolean;
   private readonly stamps: TimeStamps;
-  /** The states that semantic dedup compares with, oldest first; none where it is off. */
+  /** Semantic dedup history, oldest first; `undefined` if disabled. */
   private readonly accepted: Codeword[] | undefined;
 
-  /** @param state what {@link snapshot} gave before, or `undefined` for a new node */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: ResonanceNetwork, state?: ResonanceState) {
     super();
     const recall = (components: Uint8Array) => network.encoder.recognise(Int8Array.from(components));
@@ -117,7 +116,7 @@ export class ResonanceNode extends FrameNode {
     }
     const understood = vectors.understand(event);
     if (understood instanceof VectorError) {
-      // Not remembered: an intact copy of the same event may still come.
+      // Not marked as seen, since an intact copy may still arrive.
       this.host.note("malformed");
       return;
     }
@@ -133,12 +132,11 @@ export class ResonanceNode extends FrameNode {
     else this.repeat();
   }
 
-  /** Whether the event was heard before. */
   knows({ nodeId, timestampMs }: FramedEvent): boolean {
     return this.hearing.knows(nodeId, timestampMs);
   }
 
-  /** Transmits its last state again, as a heartbeat does. */
+  /** Retransmits the last state, as for a heartbeat. */
   repeat(): void {
     if (this.sent !== undefined) this.transmit(this.sent, this.sentOrdinal, this.host.clockUs());
   }
@@ -160,7 +158,7 @@ export class ResonanceNode extends FrameNode {
 
   private transmit(state: Codeword, ordinal: number, timeUs: number): void {
     const { vectors, encoder, framing } = this.network;
-    // Only the newest state waits: the one that it replaces counts as dropped.
+    // Only the newest state is held; the one it replaces counts as dropped.
     if (this.isHeld && ordinal !== this.sentOrdinal) this.host.note("overflow");
     this.sent = state;
     this.sentOrdinal = ordinal;
@@ -183,7 +181,7 @@ export class ResonanceNode extends FrameNode {
     return { found: encoder.distance(encoder.encode(value, label), this.last), limit: threshold };
   }
 
-  /** Whether a received state is accepted; notes why not, and takes it up where what is received counts as known. */
+  /** Applies semantic dedup and the mesh-scope filter to a received state, and counts rejections. */
   private accepts(state: Codeword): boolean {
     const { encoder, threshold } = this.network;
     const repeated = this.repeatedAt(state);
@@ -203,7 +201,7 @@ export class ResonanceNode extends FrameNode {
     return true;
   }
 
-  /** Semantic dedup: how far the first of the last accepted states is that is nearer than θ; `Infinity` where none is. */
+  /** Distance to the first state in the dedup history within θ; `Infinity` if none. */
   private repeatedAt(state: Codeword): number {
     const { encoder, threshold } = this.network;
     for (const accepted of this.accepted ?? NONE) {

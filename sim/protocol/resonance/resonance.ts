@@ -1,6 +1,6 @@
 /**
- * The Resonance stack as a scenario names it. The semantic filter and a route are always there; V-Frames, alignment and phase
- * locking are optional parts. `resonance-por` and `resonance-aligned` are the same protocol with other defaults.
+ * Resonance protocol definition and settings. The semantic filter and routing are always on; V-Frames, alignment and phase locking are
+ * optional. `resonance-por` and `resonance-aligned` are presets with other defaults.
  */
 import type { Encoder } from "../../base/encoder.ts";
 import { xxh3Hex } from "../../base/hashes.ts";
@@ -101,10 +101,10 @@ const parameters = describe({
 
 type Settings = Values<typeof parameters>;
 
-/** Room that identity, time and counts of an event need beside its vector: a name of 900 bytes at most, and margin. */
+/** Room for an event's other fields: a name of up to 900 bytes, plus margin. */
 const ENVELOPE_BYTES = 1024;
 
-/** The packings that can carry a rotated vector, whose components are no trits. */
+/** Packings for rotated vectors, whose components are not ternary. */
 const REAL_PACKINGS: readonly string[] = ["i8", "f16", "float32"];
 
 function isAlignedAtGateway({ alignment }: Settings): boolean {
@@ -115,7 +115,7 @@ function packingOf(settings: Settings): Settings["vector"] {
   return isAlignedAtGateway(settings) && !REAL_PACKINGS.includes(settings.vector) ? "i8" : settings.vector;
 }
 
-/** Differs between networks whose vectors mean different things. One codeword stands for the whole codebook. */
+/** Hashes the embedding space; one codeword stands in for the whole codebook. */
 function spaceOf(encoder: Encoder, packing: string): number {
   const codeword = xxh3Hex([Uint8Array.from(encoder.encode(0, 0).components)]);
   const dataSig = `${packing}/${encoder.range ?? ""}/${codeword}`;
@@ -123,7 +123,7 @@ function spaceOf(encoder: Encoder, packing: string): number {
 }
 
 /**
- * What the nodes of these settings have in common.
+ * Builds the configuration shared by all nodes.
  * @throws ProtocolSettingError
  */
 export function networkOf(settings: Settings, context: ProtocolContext): ResonanceNetwork {
@@ -145,10 +145,10 @@ export function networkOf(settings: Settings, context: ProtocolContext): Resonan
     jitter: settings.jitter,
     seenCache: settings.seenCache,
     heartbeatUs: heartbeatUs(settings, context),
-    // Two comparisons are nothing beside encoding, and their work is not booked.
+    // The two alarm comparisons are negligible beside encoding and are not charged.
     pace: paceOf(context, "changes"),
     encoder,
-    // Bare events name no space.
+    // Bare events carry no space hash.
     vectors: new StateVectors(encoder, packing, settings.framing === "v-frame" ? spaceOf(encoder, vector) : 0),
     framing: framings[settings.framing],
     identities: new IdentityNumbers(),
@@ -159,7 +159,7 @@ export function networkOf(settings: Settings, context: ProtocolContext): Resonan
   };
 }
 
-/** An event as a node with a name of eight letters sends it. */
+/** An event from a node with an eight-character name, for size estimates. */
 function usualEvent(settings: Settings, dimensions: number, epochMs: number): Uint8Array {
   const vector = new Uint8Array(packings[packingOf(settings)].byteLength(dimensions, dimensions));
   const meta = isAlignedAtGateway(settings) ? [[SPACE_KEY, spaceWord(UINT32_MAX)] as const] : [];
@@ -225,7 +225,7 @@ function warnings(settings: Settings, context: ProtocolContext): string[] {
   return found;
 }
 
-/** What a node that filters by meaning notes. */
+/** Counters of the semantic filter. */
 export const FILTER_FACTS = {
   "not-accepted": "a state was within the filter's distance of the last accepted one (filter scope `mesh`)",
   suppressed: "semantic dedup dropped a message of another node",
@@ -254,7 +254,7 @@ export const resonance = defineProtocol({
   parameters,
 });
 
-/** Presets state no message length, by which radios with short frames would refuse scenarios that have always run. */
+/** Presets omit `messageBytes`, which would make radios with short frames reject existing scenarios. */
 const preset = {
   ...stack,
   build(settings: Settings, context: ProtocolContext): Protocol {

@@ -1,12 +1,9 @@
 /**
- * Semantic events on the wire: `sep.SemanticEvent` (proto3).
- *
- *     message SemanticEvent { string node_id = 1; int64 timestamp = 2; bytes hdc_vector = 3; uint32 dimensions = 4;
- *                             uint32 ttl = 5; string label = 6; map<string, string> meta = 7; }
- *
- * Source: nick-yudin/resonance-protocol, SEP Level 1. Fields of the default value are left out, as proto3 does; the
- * entries of `meta` are written in the order of their keys, so that equal events are equal bytes. Unknown fields are
- * skipped and not forwarded.
+ * Codec for `sep.SemanticEvent` (proto3):
+ * `message SemanticEvent { string node_id = 1; int64 timestamp = 2; bytes hdc_vector = 3; uint32 dimensions = 4; uint32 ttl = 5; string
+ * label = 6; map<string, string> meta = 7; }`
+ * Source: nick-yudin/resonance-protocol, SEP Level 1. Default values are omitted, and `meta` is sorted by key so that the encoding is
+ * canonical. Unknown fields are skipped and not forwarded.
  */
 import { EventError } from "../mesh/event-error.ts";
 import { FrameMemo } from "../mesh/frame-memo.ts";
@@ -25,23 +22,23 @@ import {
   written,
 } from "../mesh/protobuf-fields.ts";
 
-/** What an event says. */
+/** An event's fields. */
 export interface EventContent {
-  /** The node whose state it is; never empty. */
+  /** The originating node; never empty. */
   readonly nodeId: string;
   /** ms since the Unix epoch; with `nodeId` the event's identity. A safe integer. */
   readonly timestampMs: number;
-  /** The packed vector (which packing is a network-wide fact). */
+  /** The packed vector; the packing is fixed network-wide. */
   readonly vector: Uint8Array;
   readonly dimensions: number;
-  /** Hops that the event may still travel after this one. */
+  /** Remaining hops after this one. */
   readonly ttl: number;
   readonly label?: string;
-  /** Keys and values; keys differ. */
+  /** Key-value pairs with unique keys. */
   readonly meta?: Meta;
 }
 
-/** An event as received: frozen, `meta` in the order of its keys, `vector` an array of its own. */
+/** A decoded event: frozen, with sorted `meta` and its own copy of `vector`. */
 export interface SemanticEvent extends Required<EventContent> {
   /** `nodeId` and `timestampMs` in one string, the same for every copy of the event. */
   readonly identity: string;
@@ -58,8 +55,8 @@ const META_KEY = tagOf(1, LENGTH_DELIMITED);
 const META_VALUE = tagOf(2, LENGTH_DELIMITED);
 
 /**
- * The bytes of an event.
- * @throws EventError `too-long`, `no-identity`, `out-of-range`, or `malformed` (ill-formed text, a key given twice)
+ * Encodes an event.
+ * @throws EventError `too-long`, `no-identity`, `out-of-range`, or `malformed` (ill-formed text, duplicate key)
  */
 export function encodeEvent(event: EventContent): Uint8Array {
   if (event.nodeId === "") throw new EventError("no-identity", "An event must name its node.");
@@ -91,7 +88,7 @@ const NO_META: Meta = Object.freeze([]);
 const memo = new FrameMemo(decode, EventError);
 
 /**
- * The event in a frame; the same object for the same bytes object, so the bytes must never change.
+ * Decodes an event. Cached per frame, whose bytes must not change.
  * @throws EventError and nothing else
  */
 export function decodeEvent(frame: Uint8Array): SemanticEvent {
@@ -100,7 +97,7 @@ export function decodeEvent(frame: Uint8Array): SemanticEvent {
   return answer;
 }
 
-/** Like {@link decodeEvent}, but the error is an answer: for those who hear a lot. */
+/** Like {@link decodeEvent}, but returns the error; for hot paths. */
 export function lookAtEvent(frame: Uint8Array): SemanticEvent | EventError {
   return memo.look(frame);
 }
@@ -149,8 +146,8 @@ function freeze(event: Required<EventContent>): SemanticEvent {
 }
 
 /**
- * Copies made of the events that share a vector, kept with it: one event and those that were forwarded of it. (In a flood
- * a WeakMap grows to what lived between two collections, and is gone through at each.)
+ * Forwarded copies are cached on the vector, which an event shares with its copies. A WeakMap would grow during a flood and be scanned at
+ * every GC.
  */
 const COPIES = Symbol("copies");
 
@@ -161,8 +158,8 @@ interface Copy {
 }
 
 /**
- * The bytes of the event with one hop less to go: one array, shared by all who forward the same received event.
- * @throws RangeError where the event has no hops left
+ * The frame with its TTL decremented; one array shared by all relays of this event.
+ * @throws RangeError if the TTL is 0
  */
 export function forwardedCopy(event: SemanticEvent): Uint8Array {
   const vector: Uint8Array & { [COPIES]?: Copy | undefined } = event.vector;
@@ -171,12 +168,12 @@ export function forwardedCopy(event: SemanticEvent): Uint8Array {
   const content = { ...event, ttl: event.ttl - 1 };
   const copy = encodeEvent(content);
   vector[COPIES] = { of: event, bytes: copy, next: vector[COPIES] };
-  // What the copy says is known: it need not be decoded by those who hear it. The vector object stays the same.
+  // Prime the cache so that receivers skip decoding. The vector object is shared.
   memo.teach(copy, Object.freeze(content));
   return copy;
 }
 
-/** By code unit, which is the same everywhere. */
+/** Sorts by code unit, independent of locale. */
 function sortedByKey(meta: Meta): Meta {
   return meta.length === 0 ? NO_META : meta.toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 }

@@ -1,31 +1,31 @@
-/** States as events carry them: codewords packed into bytes, and bytes recognised as codewords. */
+/** Converts between codewords and the packed vectors in events. */
 import type { Codeword, Encoder } from "../../base/encoder.ts";
 import type { SemanticEvent } from "./semantic-event.ts";
 import { type Packing, VectorError } from "./vector/packing.ts";
 
-/** What an event's vector means to the network's encoder. */
+/** An event's vector as decoded by the network's encoder. */
 export interface Understood {
   readonly state: Codeword;
-  /** The sensor value, or NaN where the encoder cannot tell. */
+  /** The sensor value, or NaN if the encoder cannot recover it. */
   readonly value: number;
 }
 
-/** How the nodes of a network write states into events, and read them. */
+/** Packs states into events and unpacks them. */
 export interface StateCodec {
-  /** Said with each event, where a network's nodes have to tell more than the vector. */
+  /** Metadata to attach to each event, if any. */
   readonly meta?: SemanticEvent["meta"];
-  /** The embedding space of what {@link pack} gives. V-Frames of another one are rejected, unless `acceptsAnySpace`. */
+  /** The embedding space of {@link pack}'s output. V-Frames of other spaces are rejected unless `acceptsAnySpace`. */
   readonly spaceHash32: number;
   readonly acceptsAnySpace?: true;
-  /** Whether nothing can be packed yet. */
+  /** True while packing is impossible, i.e. before alignment. */
   readonly mustWait?: boolean;
   /** @throws VectorError where the packing cannot carry the state */
   pack(state: Codeword): Uint8Array;
-  /** What an event's vector means, or why it is no vector of this network; `undefined`: it is passed on unread. */
+  /** Decodes an event's vector; `undefined` if it is only to be forwarded. */
   understand(event: SemanticEvent): Understood | VectorError | undefined;
 }
 
-/** Who recognised a vector, and what it means to them: kept with it, which nobody changes. */
+/** Keys under which the decoding is cached on the immutable vector. */
 const BY = Symbol("understood by");
 const ANSWER = Symbol("understood as");
 type Understandable = Uint8Array & { [BY]?: StateVectors; [ANSWER]?: Understood | VectorError };
@@ -34,8 +34,8 @@ type Understandable = Uint8Array & { [BY]?: StateVectors; [ANSWER]?: Understood 
 const COMPONENT_MAX = 127;
 
 /**
- * Packs and recognises for a whole network. Answers are kept for as long as the codeword, or the received vector, lives:
- * a codebook's codewords are packed once, and an event is recognised once, however many nodes hear it.
+ * The codec for a network with one embedding space. Each codeword is packed once and each received vector decoded once, however many nodes
+ * receive it.
  */
 export class StateVectors implements StateCodec {
   readonly spaceHash32: number;
@@ -58,7 +58,6 @@ export class StateVectors implements StateCodec {
     return packed;
   }
 
-  /** What the event's vector means, or why it is no vector of this network. */
   understand(event: SemanticEvent): Understood | VectorError {
     const vector: Understandable = event.vector;
     if (vector[BY] === this) return vector[ANSWER]!;
@@ -82,7 +81,7 @@ export class StateVectors implements StateCodec {
   }
 }
 
-/** Codewords hold small integers: packings that carry real numbers give them back after rounding. */
+/** Rounds real-valued packings back to a codeword's small integers. */
 function asBytes(components: Int8Array | Float32Array): Int8Array {
   if (components instanceof Int8Array) return components;
   return Int8Array.from(components, (component, i) => {

@@ -3,7 +3,10 @@ import { EVENT_BYTES_MAX, EventError } from "../mesh/event-error.ts";
 
 const LENGTH_BYTES = 4;
 
-/** An event with its length in front. @throws EventError `too-long` */
+/**
+ * Prefixes an event with its length.
+ * @throws EventError `too-long`
+ */
 export function framed(event: Uint8Array): Uint8Array {
   if (event.length > EVENT_BYTES_MAX) throw tooLong(event.length);
   const bytes = new Uint8Array(LENGTH_BYTES + event.length);
@@ -12,17 +15,14 @@ export function framed(event: Uint8Array): Uint8Array {
   return bytes;
 }
 
-/**
- * Cuts a byte stream back into events, however the bytes arrive. It holds at most one unfinished event.
- * After an error the stream cannot be cut any more and must be closed.
- */
+/** Splits a byte stream into events, buffering at most one incomplete event. After an error the stream must be closed. */
 export class StreamParser {
   #pending = new Uint8Array(0);
   #length = 0;
 
   /**
-   * Takes the next bytes and returns the events that they complete, each in an array of its own.
-   * @throws EventError `too-long` where a length exceeds the limit
+   * Consumes bytes and returns copies of the events that they complete.
+   * @throws EventError `too-long`
    */
   push(bytes: Uint8Array): Uint8Array[] {
     this.#append(bytes);
@@ -42,7 +42,7 @@ export class StreamParser {
     return events;
   }
 
-  /** Doubles its room when it must, so that a stream that drips costs no more than one that gushes. */
+  /** Grows the buffer geometrically, so that small chunks cost amortised linear time. */
   #append(bytes: Uint8Array): void {
     const length = this.#length + bytes.length;
     if (length > this.#pending.length) {

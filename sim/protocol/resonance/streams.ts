@@ -1,27 +1,27 @@
-/** The stream identifiers of the stack's V-Frames, by which a node hands each frame to the part that it is for. */
+/** V-Frame stream IDs, by which a node dispatches frames to its layers. */
 import { AT, VERSION } from "./vframe/layout.ts";
 
 export const STREAM = {
-  /** Phase beacons, and inside an envelope the control of an alignment with the gateway. */
+  /** Phase beacons and, in an envelope, gateway alignment control. */
   control: 0,
   /** Inside an envelope: a sensor's anchors, numbered by chunk. */
   anchors: 1,
-  /** Inside an envelope: a sensor's probes, numbered on from one to the next. */
+  /** In an envelope: a sensor's probes, numbered consecutively. */
   probes: 2,
   events: 3,
-  /** The common space's anchors, for all in range or for one neighbour, and requests for them. */
+  /** Common-space anchors and requests for them, by broadcast or unicast. */
   broadcastAnchors: 4,
   unicastAnchors: 5,
 } as const;
 
-/** The stream of a V-Frame, without checking the frame; −1 for other bytes. No protobuf message begins with the version. */
+/** A V-Frame's stream ID, without validation; −1 for other bytes. No protobuf message starts with the version byte. */
 export function streamOf(frame: Uint8Array): number {
   if (frame[0] !== VERSION) return -1;
   const at = AT.streamId;
   return (frame[at] | (frame[at + 1] << 8) | (frame[at + 2] << 16) | (frame[at + 3] << 24)) >>> 0;
 }
 
-/** Whether a stream is one of those on which neighbours exchange the common space's anchors. */
+/** Whether a stream belongs to the anchor exchange between neighbours. */
 export function isAnchorExchange(stream: number): boolean {
   return stream === STREAM.broadcastAnchors || stream === STREAM.unicastAnchors;
 }

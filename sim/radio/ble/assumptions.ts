@@ -1,4 +1,4 @@
-/** The rules of Bluetooth LE that decide the outcome for every protocol alike, in sentences. */
+/** Lists the Bluetooth LE modelling assumptions that affect all protocols. */
 import { US_PER_MS } from "../../base/units.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { BEACON_BYTES } from "./standard.ts";

@@ -1,4 +1,4 @@
-/** Advertisements as frames between neighbours: fits them to the energy ledger and to what the network layer needs. */
+/** Bluetooth LE link layer: carries frames in advertisements and records radio states in the energy ledger. */
 import type { Purpose } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
 import { STATE, type State } from "../../energy/ledger.ts";
@@ -20,17 +20,17 @@ import { type BleSpec, SCAN } from "./spec.ts";
 import { airtimeUs, BEACON_BYTES, ELEMENT_PAYLOAD_BYTES, frameBytes } from "./standard.ts";
 
 const RECEIVED = numberOf("received");
-/** No packet of the message has been for that receiver. */
+/** The receiver has seen no packet of the message. */
 const NOTHING = -1;
 
 export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, EventListener {
   private readonly channels: Channels;
   private readonly events: Events;
-  /** Who can hear whom, of those who listen. */
+  /** Links to nodes that scan. */
   private readonly heard: RadioRows;
-  /** By link: what became of the message that its transmitter advertises, a number, or {@link NOTHING}. */
+  /** Per link: outcome code of the message being advertised, or {@link NOTHING}. */
   private readonly outcomes: Int8Array;
-  /** Room for those who have got none of a message's packets, and for why. */
+  /** Scratch buffers: receivers that missed a whole message, and the reasons. */
   private readonly lostAt: Int32Array;
   private readonly lostBy: Int32Array;
 
@@ -66,7 +66,7 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
     return this.events.isDriven ? ELEMENT_PAYLOAD_BYTES : BEACON_BYTES;
   }
 
-  /** An advertisement has no room for headers of IP: messages go out as they are, whoever drives the radio. */
+  /** Always true: an advertisement has no room for IP headers, so messages are sent unchanged. */
   get isDriven(): boolean {
     return true;
   }
@@ -101,7 +101,7 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
     this.forget(node);
   }
 
-  /** Turns the receiver of a node on or off that listens when told to; those of others are as they are. */
+  /** Switches the receiver of a node that scans on demand; no effect on other nodes. */
   listen(node: number, isOn: boolean): void {
     if (this.spec.scans[node] !== SCAN.told) return;
     this.channels.tell(node, isOn);
@@ -129,7 +129,7 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
     if (count > 0) this.parts.listener.copiesOnAir(node, lastedUs, 1, lastedUs);
   }
 
-  /** Tells of receivers that were meant and have got none of a message's packets, what became of the last. */
+  /** Reports the last packet's outcome for each intended receiver that missed the whole message. */
   over(node: number, { to }: Transmission): void {
     const { start, split, receiver } = this.heard;
     const { lostAt, lostBy } = this;
@@ -161,12 +161,12 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
     }
   }
 
-  /** Who listens when told to waits for an answer: what is for all is not for it. */
+  /** A node that scans on demand is waiting for a reply and ignores broadcasts. */
   private heeds(node: number, to: number): boolean {
     return to !== TO_ALL || this.spec.scans[node] !== SCAN.told;
   }
 
-  /** What became of a packet at a receiver that has got none of the message's before. */
+  /** Records a packet's outcome unless the message was already received. */
   private note(link: number, outcome: number): void {
     if (this.outcomes[link] !== RECEIVED) this.outcomes[link] = outcome;
   }
@@ -179,8 +179,8 @@ export class BleCarrier extends AirCarrier<BleSpec> implements ChanceCarrier, Ev
 }
 
 /**
- * Rows without those who never listen: neither signals nor interference matter to them, and most nodes only send.
- * @param scans by node 0 where it never listens
+ * Drops links to nodes that never scan (most nodes): neither signal nor interference matters to them.
+ * @param scans per node, 0 if it never scans
  */
 function heardRows(rows: RadioRows, scans: Uint8Array): RadioRows {
   const { nodes, start, split, receiver, power } = rows;

@@ -1,4 +1,4 @@
-/** The three channels of advertisements, each an air of its own, and who listens on which. */
+/** The three Bluetooth LE advertising channels, each a separate `Air`, and the scanners' hopping between them. */
 import { uniformBelow } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
 import { Air } from "../../net/air/air.ts";
@@ -8,17 +8,16 @@ import { layer } from "./layer.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 import { CHANNELS } from "./standard.ts";
 
-/** Nobody is locked on anything. */
 const NOBODY = -1;
-/** What a scanning node does on a channel: 1 where it is tuned to it, and 2 more where it is locked on any. */
+/** A scanner's mode on a channel. Index: 1 if tuned to it, plus 2 if locked on any channel. */
 const SCANNING = Uint8Array.of(MODE.asleep, MODE.listening, MODE.receiving, MODE.receiving);
 
 export interface ChannelParts extends Pick<AirOptions, "clock" | "frameErrorKeys" | "isTaken"> {
-  /** Its rows hold none but those who listen. */
+  /** Its rows contain only scanning nodes. */
   readonly spec: BleSpec;
-  /** Of each node's key the first draw is when it begins to listen on the first channel. */
+  /** The first draw of each node's key is its scan phase. */
   readonly phaseKeys: Keys;
-  /** By how much each node's clock runs fast, ppm. */
+  /** Positive if the clock runs fast. */
   readonly clockDriftPpm: (node: number) => number;
 }
 
@@ -27,14 +26,13 @@ export class Channels {
   private readonly spec: BleSpec;
   private readonly clock: ChannelParts["clock"];
   private readonly phaseUs: Float64Array;
-  /** How fast each node's clock runs. */
   private readonly pace: Float64Array;
-  /** What keeps each node from listening: it is down, or sends. */
+  /** Per node: listening, transmitting or down. */
   private readonly mode: Uint8Array;
-  /** For how long each node listens on a channel, µs; 0: it does not now. */
+  /** Current scan window per node; 0 if not scanning. */
   private readonly windowUs: Float64Array;
 
-  /** @param listener learns of misses on the last channel alone: a message's last packet says why it was lost */
+  /** @param listener gets misses on the last channel only: the last packet determines the loss reason */
   constructor({ spec, phaseKeys, clockDriftPpm, ...air }: ChannelParts, listener: AirListener) {
     const { rows, scanIntervalUs } = spec;
     const options = { ...air, rows, layer, errorRule: "physical" } as const;
@@ -54,12 +52,12 @@ export class Channels {
     this.windowUs = Float64Array.from(spec.scans, (scan) => (scan === SCAN.always ? spec.scanWindowUs : 0));
   }
 
-  /** Draws of whether frames arrive come from these keys from now on. */
+  /** Replaces the RNG keys for frame errors. */
   rekey(keys: Keys): void {
     for (const air of this.airs) air.rekey(keys);
   }
 
-  /** A node listens where it does that at all, or cannot. What it was receiving is lost then, for a reason. */
+  /** Sets a node's mode. Transmitting or going down aborts any reception, with reason `why`. */
   set(node: number, mode: typeof MODE.listening): void;
   set(node: number, mode: typeof MODE.transmitting | typeof MODE.down, why: FrameOutcome): void;
   set(node: number, mode: Mode, why?: FrameOutcome): void {
@@ -68,29 +66,32 @@ export class Channels {
     if (why !== undefined && this.spec.scans[node] !== SCAN.never) this.drop(node, why);
   }
 
-  /** Tells a node to listen, or to stop. */
+  /** Starts or stops on-demand scanning. */
   tell(node: number, isOn: boolean): void {
     this.windowUs[node] = isOn ? this.spec.scanIntervalUs : 0;
     if (!isOn) this.drop(node, "not-listening");
   }
 
-  /** Whether a node listens whenever it does not send. */
+  /** Whether a node scans when it is not transmitting. */
   listens(node: number): boolean {
     return this.windowUs[node] > 0;
   }
 
-  /** A packet begins on a channel. @param to the addressee, or −1 for all */
+  /**
+   * Starts a packet on a channel.
+   * @param to the destination, or −1 for broadcast
+   */
   begin(node: number, channel: number, bytes: number, to: number): void {
     this.tune(node, channel);
     this.airs[channel].begin(node, bytes, to);
   }
 
-  /** @param isWhole false where it was cut short */
+  /** @param isWhole false if the packet was truncated */
   end(node: number, channel: number, isWhole: boolean): void {
     this.airs[channel].end(node, isWhole);
   }
 
-  /** For how long a node was receiving packets, µs. */
+  /** Total time that a node has spent receiving. */
   lockedUs(node: number): number {
     return this.airs.reduce((sum, air) => sum + air.lockedUs(node), 0);
   }
@@ -100,8 +101,8 @@ export class Channels {
   }
 
   /**
-   * Tells a channel's air what those do who could hear a node. Each goes on to the next channel when its time has come, but first
-   * receives what has begun. Who is on which channel cannot be predicted, so the loop has few branches.
+   * Updates the mode on this channel of every node in range. A scanner hops on schedule, but first finishes a reception in progress. The
+   * loop avoids branches, which would be unpredictable.
    */
   private tune(transmitter: number, channel: number): void {
     const { airs, mode, pace, phaseUs, windowUs } = this;
@@ -113,7 +114,7 @@ export class Channels {
     for (let link = start[transmitter], end = split[transmitter]; link < end; link++) {
       const node = receiver[link];
       const clockUs = nowUs * pace[node] + phaseUs[node];
-      // The remainder operator is a call where numbers have fractions.
+      // Avoids `%`, which is a function call for non-integers.
       const sinceUs = clockUs - Math.floor(clockUs / roundUs) * roundUs - channel * scanIntervalUs;
       const isTuned = Number(sinceUs >= 0) & Number(sinceUs < windowUs[node]);
       const isBusy = Number((air.lockOf(node) & second.lockOf(node) & third.lockOf(node)) !== NOBODY);

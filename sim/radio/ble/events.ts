@@ -1,6 +1,6 @@
 /**
- * Advertising events, one after another at each node: a packet with the message on each of the three channels, and the same again later.
- * Nobody looks at the channel before, and nobody acknowledges.
+ * Bluetooth LE advertising events: a node sends its message on each of the three channels and repeats this at intervals. There is no CCA
+ * and no acknowledgement.
  */
 import { uniformBelow } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
@@ -12,10 +12,10 @@ import { TransmissionQueues } from "../../net/transmission-queues.ts";
 import type { Channels } from "./channels.ts";
 import { airtimeUs, CHANNELS, frameBytes, LONGEST_DELAY_US } from "./standard.ts";
 
-/** From one packet of an event to the next, µs: as between any two of Bluetooth LE (T_IFS). Up to 10 ms are allowed. */
+/** Gap between the packets of an event (T_IFS). The standard allows up to 10 ms. */
 export const GAP_US = 150;
 
-/** How often nodes advertise a message, and the time from one event to the next, µs. */
+/** Advertising events per message, and their interval. */
 export interface Repetition {
   readonly events: number;
   readonly intervalUs: number;
@@ -28,30 +28,35 @@ export interface EventParts {
   readonly queueFrames: number;
 }
 
-/** Who is told. */
 export interface EventListener {
-  /** A node begins to transmit, or is done with that. @param isFirst whether an event begins */
+  /**
+   * A node starts or stops transmitting.
+   * @param isFirst whether an event begins
+   */
   transmits(node: number, isOn: boolean, isFirst?: boolean): void;
-  /** A packet with a message is about to go out. @param count how many have before */
+  /**
+   * A packet is about to be sent.
+   * @param count packets of this message already sent
+   */
   packetOnAir(node: number, message: Transmission, bytes: number, count: number): void;
   packetOver(node: number, lastedUs: number, count: number): void;
-  /** A node does not advertise a message any more. */
+  /** A node has finished advertising a message. */
   over(node: number, message: Transmission): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
 }
 
 export class Events {
-  /** Whether protocols say when to send: a message then goes out once, and is one of an element type of its own. */
+  /** Whether the protocol schedules transmissions: each message is then sent once, with its own AD type. */
   isDriven = false;
   private readonly parts: EventParts;
   private readonly repetition: Repetition;
   private readonly listener: EventListener;
   private readonly pool = new TransmissionPool();
   private readonly queues: TransmissionQueues;
-  /** Packets of its message that a node has sent. */
+  /** Per node: packets sent of the current message. */
   private readonly sent: Int32Array;
   private readonly isOnAir: Uint8Array;
-  /** Which of a node's plans counts. */
+  /** Per node: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
   private readonly draws: Uint32Array;
   private delayKeys: Keys;
@@ -84,12 +89,11 @@ export class Events {
     return this.pool.buffer(bytes);
   }
 
-  /** The message that a node advertises. */
   at(node: number): Transmission {
     return this.pool.at(this.queues.first(node));
   }
 
-  /** Returns false where a node has too many waiting. */
+  /** Returns false if the node's queue is full. */
   push(node: number, to: number, frame: Uint8Array, token: number): boolean {
     const waiting = this.queues.length(node);
     if (waiting >= this.parts.queueFrames) return false;
@@ -98,7 +102,7 @@ export class Events {
     return true;
   }
 
-  /** The node is down: what it sends is cut, and what waits is forgotten. */
+  /** On node failure: aborts the transmission and empties the queue. */
   clear(node: number): void {
     this.serial[node]++;
     if (this.isOnAir[node] === 1) this.parts.channels.end(node, this.sent[node] % CHANNELS, false);
@@ -115,7 +119,7 @@ export class Events {
     const bytes = frameBytes(message.frame.length, this.isDriven);
     channels.set(node, MODE.transmitting, "half-duplex");
     this.listener.transmits(node, true, count % CHANNELS === 0);
-    // That may have been too much for its battery.
+    // The battery may have run out.
     if (serial !== this.serial[node]) return;
     this.isOnAir[node] = 1;
     this.listener.packetOnAir(node, message, bytes, count);
@@ -141,7 +145,7 @@ export class Events {
     else kernel.after(GAP_US, node, this.beginKind, serial);
   }
 
-  /** An event is over. A message is advertised once at least, and no more often than it may or while a newer one waits. */
+  /** After an event: repeats the message up to the limit, unless a newer one is waiting. */
   private follow(node: number): void {
     const { events, intervalUs } = this.repetition;
     const isDone = this.isDriven || this.sent[node] >= CHANNELS * events || this.queues.length(node) > 1;

@@ -1,4 +1,4 @@
-/** Bluetooth LE as a medium. */
+/** Creates the Bluetooth LE medium: reachability, listening costs and link layer. */
 
 import { type Board, radioOf } from "../../../models/board/board.ts";
 import { US_PER_S } from "../../base/units.ts";
@@ -35,7 +35,7 @@ export function bleMedium(spec: BleSpec): Medium {
   };
 }
 
-/** What an event takes beside its packets: the crystal starts, and stays on between them; the radio ramps up for each. */
+/** Charge per advertising event, excluding its packets: crystal start-up, crystal on between packets, and radio ramp-up for each. */
 function wakeC(board: Board, transmitPowerDbm: number): number {
   const figures = radioOf(board, "ble");
   const { crystalStartUs, crystalA, rampUpUs } = figures;

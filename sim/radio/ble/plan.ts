@@ -8,10 +8,13 @@ import { bleReachability } from "./reach.ts";
 import type { parameters } from "./settings.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 
-/** Nodes are on the air for a few ms a second at most; what lies 10 dB below the noise then counts as noise. */
+/** Nodes transmit for a few ms per second at most, so links 10 dB below the noise floor count as noise. */
 const FAINT = { belowNoiseDb: 10, activity: 0.001 } as const;
 
-/** @throws RadioError where a scan window is longer than its interval */
+/**
+ * Builds the network spec from the settings.
+ * @throws RadioError if the scan window exceeds the scan interval
+ */
 export function planBle(radio: Values<typeof parameters>, site: RadioSite): BleSpec {
   const { vertices, boards, loss } = site;
   const { scanInterval, scanWindow = scanInterval } = radio;

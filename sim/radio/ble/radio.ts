@@ -1,4 +1,4 @@
-/** Bluetooth LE, as others know it. */
+/** The Bluetooth LE radio model: its scenario settings and catalogue entry. */
 import { defineRadio, FEWER_FRAMES } from "../radio-model.ts";
 import { layer } from "./layer.ts";
 import { bleMedium } from "./medium.ts";
@@ -20,7 +20,7 @@ export const ble = defineRadio({
   medium: bleMedium,
   carriesStreams: false,
   isDrivable: true,
-  // The one firmware that there is has nodes that sleep turn on their receivers now and then.
+  // Under the only firmware modelled, sleeping nodes scan on demand.
   underFirmware: (spec) => ({ ...spec, scans: spec.scans.map((scan) => (scan === SCAN.never ? SCAN.told : scan)) }),
   decisive: [
     { path: "radio.events", change: "fewer take less energy, and more is lost", favours: FEWER_FRAMES },
@@ -33,7 +33,7 @@ export const ble = defineRadio({
       name: "Bluetooth LE",
       board: "ruuvitag",
       gateway: "a Bluetooth gateway",
-      // Others need answers, which nobody hears who only advertises.
+      // Other protocols need replies, which a node that only advertises cannot receive.
       carries: ({ streamPort, usesDatagrams }) => streamPort === undefined && usesDatagrams !== true,
       devices: { path: "radio.scan", value: "gateways", words: "advertise without listening" },
       others: [

@@ -1,11 +1,14 @@
-/** Which radios of Bluetooth LE reach each other, where one of them listens. */
+/** Bluetooth LE connectivity: two nodes in range are neighbours if at least one scans. */
 import { type RadioField, type Reachability, radioNeighbours, radioReachability } from "../../net/reachability.ts";
 import { layer } from "./layer.ts";
 import { type BleSpec, SCAN } from "./spec.ts";
 
 const fieldOf = ({ rows }: Pick<BleSpec, "rows">): RadioField => ({ layer, rows, canWake: () => true });
 
-/** What the radios reach. @param scans left out: all listen */
+/**
+ * Computes the connectivity graph.
+ * @param scans if omitted, all nodes scan
+ */
 export function bleReachability({
   rows,
   loss,
@@ -17,7 +20,7 @@ export function bleReachability({
   return { graph: { ...graph, neighbours }, meanLoss };
 }
 
-/** Those whom a node hears, or who hear it, ascending. */
+/** A node's neighbours in either direction, ascending. */
 export function bleNeighbours(spec: BleSpec, node: number): readonly number[] {
   return heeding(spec.scans, node, radioNeighbours(fieldOf(spec), node));
 }

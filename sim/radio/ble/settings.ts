@@ -1,7 +1,7 @@
 /** The settings of Bluetooth LE. */
 import { describe } from "../../base/parameters.ts";
 
-/** The radio of a scenario. */
+/** Scenario settings under `radio`. */
 export const parameters = describe({
   txPower: {
     type: "quantity",

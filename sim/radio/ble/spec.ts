@@ -1,24 +1,24 @@
-/** A network of Bluetooth LE as plain data. */
+/** Serialisable description of a Bluetooth LE network. */
 import type { LossModel } from "../../../models/link/link.ts";
 import type { RadioRows } from "../../net/air/radio-rows.ts";
 
-/** How a node listens for others: never, always, or while its protocol has its radio on. */
+/** When a node scans: never, always, or on demand from its protocol. */
 export const SCAN = { never: 0, always: 1, told: 2 } as const;
 
-/** Positions and path loss, worked out to received powers, decide who hears whom. */
+/** Connectivity follows from received powers, computed from positions and path loss. */
 export interface BleSpec {
   readonly kind: "ble";
   readonly rows: RadioRows;
-  /** By node: see {@link SCAN}. */
+  /** Per node: a {@link SCAN} value. */
   readonly scans: Uint8Array;
-  /** How a scanning node listens: so long, µs, on one channel, from one such window's begin to the next's. */
+  /** A scanner listens on one channel for the window, once per interval. */
   readonly scanWindowUs: number;
   readonly scanIntervalUs: number;
-  /** How often a message goes out on all three channels, and the time from one to the next, µs. */
+  /** Advertising events per message, and their interval. */
   readonly events: number;
   readonly intervalUs: number;
   readonly transmitPowerDbm: number;
   readonly loss: LossModel;
-  /** Messages that a node may have waiting. */
+  /** Transmit queue capacity. */
   readonly queueFrames: number;
 }

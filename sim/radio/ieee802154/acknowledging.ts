@@ -1,6 +1,6 @@
 /**
- * Acknowledgements of unicast frames: sent a turn-round after the frame, without looking at the channel (IEEE Std
- * 802.15.4-2006, 7.5.6.4.2), and frames that came twice because one was lost.
+ * Acknowledgements: sent one turnaround time after a unicast frame, without CCA (IEEE Std 802.15.4-2006, 7.5.6.4.2). Also detects
+ * duplicates caused by a lost ACK.
  */
 
 import type { Kernel } from "../../kernel/kernel.ts";
@@ -15,7 +15,6 @@ import type { Transmissions } from "./transmissions.ts";
 
 const NO_PAYLOAD = new Uint8Array(0);
 
-/** What acknowledging stands on. */
 export interface AcknowledgingParts {
   readonly kernel: Kernel;
   readonly air: Air;
@@ -24,17 +23,17 @@ export interface AcknowledgingParts {
   readonly listener: RadioListener;
   readonly queue: FrameQueue;
   readonly service: Service;
-  /** A node has sent what it had to: it listens. */
+  /** Switches a node to receive after transmitting. */
   turnToListening(node: number): void;
-  /** Puts a resting radio back to sleep, unless it still has something to do. */
+  /** Puts a duty-cycled radio back to sleep if it is idle. */
   rest(node: number): void;
 }
 
 export class Acknowledging {
-  /** Whether a node's acknowledgement is on its way or on the air. */
+  /** Per node: whether an ACK is pending or on the air. */
   readonly active: Uint8Array;
   private readonly parts: AcknowledgingParts;
-  /** Ordinal of the frame that a node acknowledges, or acknowledged last. */
+  /** Per node: ordinal of the frame most recently acknowledged. */
   private readonly ordinal: Int32Array;
   private readonly sendKind: number;
   private readonly endKind: number;
@@ -48,7 +47,7 @@ export class Acknowledging {
     this.endKind = parts.kernel.register("acknowledgement ends", (node) => this.end(node));
   }
 
-  /** A node has got a unicast frame: it will acknowledge it. Returns whether the frame is new, not a repetition. */
+  /** Schedules the ACK for a received unicast frame. Returns false for a duplicate. */
   begin(node: number, from: number): boolean {
     const { air, kernel, queue, service } = this.parts;
     this.active[node] = 1;
@@ -58,14 +57,14 @@ export class Acknowledging {
     return queue.deliver(service.slot[from]);
   }
 
-  /** Whether the acknowledgement that a node sends is for the frame that another has in service. */
+  /** Whether a node's ACK is for the sender's current frame. */
   isFor(node: number, sender: number): boolean {
     return this.ordinal[node] === this.parts.service.ordinal[sender];
   }
 
   /**
-   * The node is down: its acknowledgement is called off. (What it has on the air is the air's to cut. A frame lasts longer
-   * than what was planned here, so that nothing of it is left when the node, up again, has one to acknowledge.)
+   * Cancels the ACK on node failure; `Air` aborts any transmission. Stale events are harmless: they fire before the restarted node can
+   * receive a whole frame.
    */
   stop(node: number): void {
     this.active[node] = 0;

@@ -1,12 +1,10 @@
 /**
- * Which of a node's frames is sent next, and when.
- *
- * Each neighbour has a queue of its own: a frame that waits until its receiver wakes up, or until it is tried again, holds
- * up no other (Contiki 3.0, core/net/mac/csma.c). Frames that need not wait leave in the order in which they came.
- *
- * A strobe may keep the channel busy for a whole interval between two checks. Among nodes that are strobed every frame that meets
- * a busy channel, or no answer, therefore waits for such intervals, and is given up for missing answers only (`packet_sent`
- * there). So is one for a window (OpenThread, src/core/mac/data_poll_handler.cpp).
+ * Frame scheduling: selects a node's next frame and its send time.
+ * Each neighbour has its own queue, so a frame waiting for a wake-up or a retry blocks no other (Contiki 3.0, core/net/mac/csma.c). Ready
+ * frames leave in FIFO order.
+ * A strobe can occupy the channel for a whole check interval. With low-power listening, a frame that meets a busy channel or gets no ACK
+ * therefore backs off by such intervals, and only missing ACKs cause a drop (`packet_sent` there). The same holds for CSL frames
+ * (OpenThread, src/core/mac/data_poll_handler.cpp).
  */
 
 import type { Kernel } from "../../kernel/kernel.ts";
@@ -19,25 +17,24 @@ import type { SampleWindows } from "./sample-windows.ts";
 import { ACK_WAIT_US, airtimeUs, CCA_US, LONG_INTERFRAME_US, MAX_MPDU_BYTES, TURNAROUND_US } from "./standard.ts";
 import type { Strobing } from "./strobing.ts";
 
-/** How long a strobe towards a known wake takes at most, with the look at the channel before it, µs. */
+/** Longest phase-locked strobe, including its CCA. */
 const STROBE_US = SENDER_CHECK_US + TURNAROUND_US + LOCKED_STROBE_US;
-/** The same of a frame that is sent once, µs. */
+/** Longest single transmission, including CCA and ACK wait. */
 const SINGLE_US = CCA_US + TURNAROUND_US + airtimeUs(MAX_MPDU_BYTES) + ACK_WAIT_US + LONG_INTERFRAME_US;
 
-/** What the agenda stands on. */
 export interface AgendaParts {
   readonly kernel: Kernel;
   readonly queue: FrameQueue;
   readonly listening: Listening;
   readonly strobing: Strobing;
-  /** Only where there are synchronised leaves. */
+  /** Only with CSL leaves. */
   readonly windows: SampleWindows | undefined;
   readonly backoff: Backoff;
 }
 
 export class Agenda {
   private readonly parts: AgendaParts;
-  /** From when on each node may send again, µs: frames are spaced. */
+  /** Per node: end of the interframe spacing. */
   readonly readyUs: Float64Array;
 
   constructor(nodes: number, parts: AgendaParts) {
@@ -45,25 +42,25 @@ export class Agenda {
     this.readyUs = new Float64Array(nodes);
   }
 
-  /** How long a node has to leave the channel alone from now on, µs. */
+  /** Remaining interframe spacing. */
   spacingUs(node: number): number {
     return Math.max(0, this.readyUs[node] - this.parts.kernel.nowUs);
   }
 
-  /** Whether a frame waits for the next window of a synchronised leaf. */
+  /** Whether a frame waits for a CSL leaf's next window. */
   isForWindow(node: number, slot: number): boolean {
     const { windows, queue } = this.parts;
     return windows?.isFor(node, queue.addressee(slot)) ?? false;
   }
 
-  /** Whether a frame is sent later: its receiver wakes up then, or it has been put off. */
+  /** Whether a frame must wait for its receiver's wake-up or for a retry. */
   hasToWait(node: number, slot: number): boolean {
     const { kernel, queue, strobing } = this.parts;
     if (this.isForWindow(node, slot) || strobing.isNeeded(node, queue.addressee(slot))) return true;
     return queue.attemptUs[slot] > kernel.nowUs && this.isPatient(node, slot);
   }
 
-  /** Whether a frame may be put off for long, as often as need be. A leaf that has polled waits for its frame now. */
+  /** Whether a frame may be deferred repeatedly and for long. Not so for a leaf that has just polled. */
   isPatient(node: number, slot: number): boolean {
     const { listening, queue } = this.parts;
     if (this.isForWindow(node, slot)) return true;
@@ -72,9 +69,8 @@ export class Agenda {
   }
 
   /**
-   * The frame whose turn comes first, or {@link NO_FRAME}. That of one that has to wait is its `attemptUs`.
-   * Where two would overlap the older frame goes first: a neighbour that wakes just after a busier one would never have its
-   * turn.
+   * The next frame to send, or {@link NO_FRAME}. A waiting frame is due at its `attemptUs`. If two would overlap, the older goes first;
+   * otherwise a neighbour that wakes just after a busier one would starve.
    */
   choose(node: number): number {
     const { kernel, queue, strobing } = this.parts;
@@ -89,10 +85,7 @@ export class Agenda {
     return best;
   }
 
-  /**
-   * A frame that may be put off has met a busy channel, or no answer. Its next attempt begins an interval between two checks
-   * later, or more; that of a frame for a window, in time for the next.
-   */
+  /** Defers a frame after a busy channel or missing ACK: by at least one check interval, or to the next CSL window. */
   postpone(node: number, slot: number): void {
     const { queue, strobing, backoff, listening } = this.parts;
     if (this.isForWindow(node, slot)) {

@@ -3,7 +3,7 @@ import { samplingFraction } from "./low-power-listening.ts";
 import type { Ieee802154Spec, ListeningSpec } from "./spec.ts";
 import { MAX_FRAME_RETRIES } from "./standard.ts";
 
-/** What holds for every protocol alike. */
+/** Lists the IEEE 802.15.4 modelling assumptions that affect all protocols. */
 export function aboutIeee802154({
   access,
   errorRule,
@@ -24,11 +24,11 @@ export function aboutIeee802154({
   ];
 }
 
-/** What a sender that keeps step with its neighbours is spared. */
+/** Note on the shorter guard time of phase-locked senders. */
 const SHORTER_GUARD =
   " Unicast frames between phase-locked nodes use the guard time of phase locking, not radio.listening.guard, which favours protocols with phase locking.";
 
-/** For how long, by how phases come about. */
+/** Duration of a broadcast strobe, by phase mode. */
 const BROADCAST_REPEATED = {
   independent: "for a whole interval",
   locked: "for the spread of the common wake-up, and synchronisation costs nothing here",

@@ -1,10 +1,10 @@
-/** Time awake that is booked after the fact: of each moment of a resting radio at most once, and never of another state's. */
+/** Charges listening time to sleeping radios retroactively, without counting any instant twice. */
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 
 export class AwakeAccount {
   private readonly clock: { readonly nowUs: number };
   private readonly listener: Pick<RadioListener, "book">;
-  /** Until when each node's time has been accounted for, by its states or by what was booked. */
+  /** Per node: time up to which energy is already accounted for. */
   private readonly bookedUntilUs: Float64Array;
 
   constructor(nodes: number, clock: { readonly nowUs: number }, listener: Pick<RadioListener, "book">) {
@@ -13,14 +13,14 @@ export class AwakeAccount {
     this.bookedUntilUs = new Float64Array(nodes);
   }
 
-  /** The node's radio goes to rest: what was before is accounted for. */
+  /** Records that the radio goes to sleep now. */
   rests(node: number): void {
     this.bookedUntilUs[node] = this.clock.nowUs;
   }
 
   /**
-   * A resting node has listened, for a whole time or for a part of that, up to `atMostUs`.
-   * @param lastedUs how long that time was, which ended `agoUs` before the present
+   * Charges up to `atMostUs` of listening to a sleeping node.
+   * @param lastedUs length of the period, which ended `agoUs` ago
    */
   book(node: number, lastedUs: number, agoUs = 0, atMostUs = lastedUs): void {
     const untilUs = this.clock.nowUs - agoUs;

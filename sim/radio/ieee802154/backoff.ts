@@ -1,4 +1,4 @@
-/** Waits before looking at the channel, drawn by (node, the node's own ordinal). */
+/** Random back-off, drawn from a counter-based RNG stream per node. */
 
 import { type Key, uniform, uniformBelow } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
@@ -9,38 +9,35 @@ const MAX_STROBE_EXPONENT = 3;
 
 export class Backoff {
   private keys: Keys;
-  /** Used for one draw after the other. */
+  /** Reused to avoid allocation. */
   private readonly key = { k0: 0, k1: 0 };
   private readonly draws: Uint32Array;
 
-  /** @param keys each node's key of the purpose "mac-backoff" */
+  /** @param keys each node's "mac-backoff" key */
   constructor(keys: Keys) {
     this.keys = keys;
     this.draws = new Uint32Array(keys.length);
   }
 
-  /** Draws come from these keys from now on. */
+  /** Replaces the RNG keys. */
   rekey(keys: Keys): void {
     this.keys = keys;
   }
 
-  /**
-   * Unslotted CSMA-CA: a random number of unit periods, out of 2^BE, BE growing with each attempt that found the channel
-   * busy (IEEE Std 802.15.4-2006, 7.5.1.4).
-   */
+  /** Unslotted CSMA-CA: a random number of unit periods below 2^BE, where BE grows with each busy CCA (IEEE Std 802.15.4-2006, 7.5.1.4). */
   unslottedUs(node: number, busyAttempts: number): number {
     const exponent = Math.min(phy.MIN_BACKOFF_EXPONENT + busyAttempts, phy.MAX_BACKOFF_EXPONENT);
     return uniformBelow(this.keyOf(node), this.draws[node]++, 1 << exponent) * phy.UNIT_BACKOFF_US;
   }
 
-  /** A node has not used the wait that was drawn for it last. */
+  /** Takes back a node's last draw, which was not used. */
   putBack(node: number): void {
     this.draws[node]--;
   }
 
   /**
-   * A strobe occupies the channel for up to a whole wake interval, so further attempts wait for intervals: one, and up to
-   * 2^n more after n transmissions without an acknowledgement (Contiki 3.0, core/net/mac/csma.c: `packet_sent`).
+   * Retry delay for strobes, which can occupy a whole wake interval: one interval, plus up to 2^n more after n unacknowledged transmissions
+   * (Contiki 3.0, core/net/mac/csma.c: `packet_sent`).
    */
   strobeDelayUs(node: number, transmissions: number, intervalUs: number): number {
     const most = 1 << Math.min(transmissions, MAX_STROBE_EXPONENT);

@@ -1,6 +1,6 @@
 /**
- * When each transmitter last heard which receiver acknowledge, and how often it has missed that since. Most nodes have one
- * addressee, their parent: the first that a transmitter has stands in a column, further ones in a map.
+ * Per link: time of the last ACK, and misses since. Most nodes send only to their parent, so the first receiver is stored in an array and
+ * any others in a map.
  */
 import { MISSES_MAX, MISSING_MAX_US } from "./low-power-listening.ts";
 
@@ -11,9 +11,9 @@ export class Contacts {
   private readonly first: Int32Array;
   private readonly firstUs: Float64Array;
   private readonly nodes: number;
-  /** By transmitter · nodes + receiver. */
+  /** Keyed by transmitter · nodes + receiver. */
   private readonly further = new Map<number, number>();
-  /** Missed acknowledgements since the last contact, by transmitter · nodes + receiver. Few links have any. */
+  /** Missed ACKs since the last contact, keyed as above. Sparse. */
   private readonly misses = new Map<number, { count: number; readonly sinceUs: number }>();
 
   constructor(nodes: number, clock: { readonly nowUs: number }) {
@@ -23,7 +23,7 @@ export class Contacts {
     this.firstUs = new Float64Array(nodes);
   }
 
-  /** How long ago the last contact was, µs; `undefined` where there was none, or it has been forgotten. */
+  /** Time since the last ACK; `undefined` if there was none or it has expired. */
   agoUs(transmitter: number, receiver: number): number | undefined {
     const { nowUs } = this.clock;
     if (this.first[transmitter] === receiver) return nowUs - this.firstUs[transmitter];
@@ -31,7 +31,6 @@ export class Contacts {
     return lastUs === undefined ? undefined : nowUs - lastUs;
   }
 
-  /** The receiver has acknowledged. */
   note(transmitter: number, receiver: number): void {
     const { first } = this;
     if (this.misses.size > 0) this.misses.delete(transmitter * this.nodes + receiver);
@@ -44,7 +43,7 @@ export class Contacts {
     else this.further.set(transmitter * this.nodes + receiver, nowUs);
   }
 
-  /** The receiver has not acknowledged: after many misses, or a long time of them, the contact is forgotten. */
+  /** Forgets the contact after too many misses, or after missing for too long. */
   miss(transmitter: number, receiver: number): void {
     if (this.agoUs(transmitter, receiver) === undefined) return;
     const pair = transmitter * this.nodes + receiver;

@@ -1,7 +1,6 @@
 /**
- * Access to the channel: a node's next frame waits for its turn, and for a channel that is free (IEEE Std 802.15.4-2006,
- * 7.5.1.4: unslotted CSMA-CA). Strobes look at the channel for longer, in time for their receiver's wake. Frames that can be put
- * off for long (`agenda.ts`) are not given up for a busy channel.
+ * Channel access: unslotted CSMA-CA (IEEE Std 802.15.4-2006, 7.5.1.4). Strobes use a longer CCA, timed to the receiver's wake-up.
+ * Deferrable frames are never dropped for a busy channel.
  */
 
 import type { Air } from "../../net/air/air.ts";
@@ -13,20 +12,19 @@ import { SENDER_CHECK_US, SENDER_CHECKS } from "./low-power-listening.ts";
 import { PHASE, type Service } from "./service.ts";
 import * as phy from "./standard.ts";
 
-/** What access to the channel stands on. */
 export interface ContentionParts extends AgendaParts {
   readonly air: Air;
   readonly account: AwakeAccount;
   readonly service: Service;
-  /** `aloha` sends without looking or waiting: for checks against theory. */
+  /** `aloha` skips CCA and back-off, for validation against theory. */
   readonly access: "csma-ca" | "aloha";
-  /** Whether a node's acknowledgement is on its way. */
+  /** Whether a node has an ACK pending. */
   isAcknowledging(node: number): boolean;
-  /** Whether a node expects the next frame of a burst. */
+  /** Whether a node is waiting for the next frame of a burst. */
   isExpecting(node: number): boolean;
-  /** The frame in service may be sent after so long, µs. The last thing that an event does. */
+  /** Transmits the current frame after `afterUs`. Must be the event's last action. */
   goAhead(node: number, afterUs: number): void;
-  /** The channel was busy each time that the frame in service was tried. */
+  /** Reports a channel access failure. */
   giveUp(node: number): void;
 }
 
@@ -43,14 +41,14 @@ export class Contention {
     this.alohaKind = parts.service.register("unchecked access", (node) => parts.goAhead(node, 0));
   }
 
-  /** A node that serves none turns to its next frame, if any. */
+  /** Starts on an idle node's next frame, if any. */
   next(node: number): void {
     const slot = this.agenda.choose(node);
     if (slot === NO_FRAME) this.parts.service.clear(node);
     else this.begin(node, slot);
   }
 
-  /** A node that waits has been given another frame, which may go first. */
+  /** Re-selects the frame of a waiting node after another has been queued. */
   reconsider(node: number): void {
     const { kernel, queue, air, service } = this.parts;
     const current = service.slot[node];
@@ -63,7 +61,7 @@ export class Contention {
     this.begin(node, slot);
   }
 
-  /** Tries the frame in service again: one that has to wait for its receiver after a while, in which others may go first. */
+  /** Retries the current frame. A deferrable frame is postponed, and others may overtake it. */
   again(node: number): void {
     const { service } = this.parts;
     if (!this.agenda.isPatient(node, service.slot[node])) {

@@ -1,47 +1,43 @@
 /**
- * Frames that wait at each node, in the order in which they came, and how far each has got: lists in a common pool, so that
- * silent nodes take no memory.
- *
- * Frames for one neighbour leave in their order; those for different neighbours do not wait for each other. The first for
- * each neighbour is a *head*: the medium access chooses among the heads.
- *
- * Synchronised leaves listen so rarely that what waits for some would soon leave no room for others. Each has a queue's room for
- * itself, as a Thread router keeps some for every sleepy child (OpenThread, OPENTHREAD_CONFIG_DEFAULT_SED_BUFFER_SIZE).
+ * Transmit queues of all nodes, with each frame's retry state. They are linked lists in a shared pool, so idle nodes use no memory.
+ * Frames for one neighbour are FIFO; different neighbours do not block each other. The first frame for each neighbour is a *head*, and the
+ * MAC chooses among the heads.
+ * CSL leaves listen so rarely that their frames would fill the queue, so each has its own quota, as in a Thread router (OpenThread,
+ * OPENTHREAD_CONFIG_DEFAULT_SED_BUFFER_SIZE).
  */
 import { FrameBuffers } from "../../net/frame-buffers.ts";
 
 const NO_BYTES = new Uint8Array(0);
-/** No frame. */
 export const NO_FRAME = -1;
-/** No attempt at sending has been planned. */
+/** No transmission attempt is scheduled. */
 const UNPLANNED = -1;
 
 export class FrameQueue {
-  /** Frames that each node may have waiting, the one in service included; and as many again for each synchronised leaf. */
+  /** Per node, including the current frame. Each CSL leaf has a separate quota of the same size. */
   readonly capacity: Uint16Array;
-  /** Whether each node is such a leaf; `undefined` where none is. */
+  /** Per node: whether it is a CSL leaf; `undefined` if there are none. */
   private readonly hasOwnRoom: Uint8Array | undefined;
   private readonly first: Int32Array;
   private readonly last: Int32Array;
   private readonly length: Uint16Array;
-  /** Frames that a node has had to send, by which repetitions are told from new frames. */
+  /** Per node: count of frames queued so far, used to detect duplicates. */
   private readonly ordinals: Int32Array;
-  /** The pool, by slot; `next` leads to the node's following frame, or to the next free slot. */
+  /** The pool, indexed by slot; `next` links to the node's next frame or the next free slot. */
   private readonly next: number[] = [];
   private readonly previous: number[] = [];
   private readonly to: number[] = [];
   private readonly token: number[] = [];
   private readonly frame: Uint8Array[] = [];
-  /** Whether the frame lies in one of {@link frameBuffers}. */
+  /** Whether the frame's buffer comes from {@link frameBuffers}. */
   private readonly isOurs: boolean[] = [];
   private readonly isHead: boolean[] = [];
   private readonly ordinal: number[] = [];
   private readonly isDelivered: boolean[] = [];
-  /** By slot: transmissions without an acknowledgement. */
+  /** Per slot: unacknowledged transmissions. */
   readonly misses: number[] = [];
-  /** By slot: how often in a row the channel was busy. */
+  /** Per slot: consecutive busy CCAs. */
   readonly busyAttempts: number[] = [];
-  /** By slot: when the next attempt begins to look at the channel, µs. */
+  /** Per slot: start of the next attempt's CCA. */
   readonly attemptUs: number[] = [];
   private readonly frameBuffers = new FrameBuffers();
   private free = NO_FRAME;
@@ -56,17 +52,17 @@ export class FrameQueue {
     this.ordinals = new Int32Array(nodes);
   }
 
-  /** A buffer for a frame of so many bytes: it is free again once that frame, which has to be the next, is {@link remove}d. */
+  /** A pooled buffer for the frame that is pushed next; recycled by {@link remove}. */
   buffer(bytes: number): Uint8Array {
     return this.frameBuffers.give(bytes);
   }
 
-  /** A frame waits elsewhere before it is pushed, perhaps more than once: its buffer is not used again. */
+  /** Takes a frame's buffer out of the pool, because the frame is held elsewhere and may be pushed repeatedly. */
   keep(frame: Uint8Array): void {
     this.frameBuffers.isGiven(frame);
   }
 
-  /** Appends a frame. Returns false where the queue is full. */
+  /** Appends a frame. Returns false if the queue is full. */
   push(node: number, to: number, frame: Uint8Array, token: number): boolean {
     const isApart = this.isApart(to);
     const capacity = this.capacity[node];
@@ -112,14 +108,13 @@ export class FrameQueue {
     return this.following(this.next[slot], this.to[slot]);
   }
 
-  /** Whether so many frames or more wait at a node for a neighbour. */
+  /** Whether at least `count` frames are queued for a neighbour. */
   holdsFor(node: number, to: number, count: number): boolean {
     let slot = this.following(this.first[node], to);
     for (let found = 1; found < count && slot !== NO_FRAME; found++) slot = this.successor(slot);
     return slot !== NO_FRAME;
   }
 
-  /** Whom a frame is for. */
   addressee(slot: number): number {
     return this.to[slot];
   }
@@ -128,30 +123,30 @@ export class FrameQueue {
     return this.token[slot];
   }
 
-  /** The bytes of a frame; of {@link NO_FRAME}, none. */
+  /** The frame's bytes; empty for {@link NO_FRAME}. */
   bytesOf(slot: number): Uint8Array {
     return slot === NO_FRAME ? NO_BYTES : this.frame[slot];
   }
 
-  /** How many frames the node had been given to send when this one came, itself included. */
+  /** The frame's sequence number at its node, from 1. */
   ordinalOf(slot: number): number {
     return this.ordinal[slot];
   }
 
-  /** The frame has reached its addressee. Returns whether it had not before. */
+  /** Marks the frame as delivered. Returns false for a duplicate. */
   deliver(slot: number): boolean {
     const isNew = !this.isDelivered[slot];
     this.isDelivered[slot] = true;
     return isNew;
   }
 
-  /** Takes a frame out: nobody hears it any more. */
+  /** Removes a frame that is no longer on the air, and recycles its buffer. */
   remove(node: number, slot: number): void {
     if (this.isOurs[slot]) this.frameBuffers.takeBack(this.frame[slot]);
     this.drop(node, slot);
   }
 
-  /** Forgets all frames of a node that is down. What it had on the air is just being cut, so none is used again. */
+  /** Drops a failed node's frames. Buffers are not recycled, as a transmission is still being aborted. */
   clear(node: number): void {
     while (this.first[node] !== NO_FRAME) this.drop(node, this.first[node]);
   }
@@ -160,7 +155,7 @@ export class FrameQueue {
     return this.hasOwnRoom !== undefined && to >= 0 && this.hasOwnRoom[to] === 1;
   }
 
-  /** The first frame for a neighbour from a place in the list on, or {@link NO_FRAME}. */
+  /** The first frame for a neighbour at or after slot `from`, or {@link NO_FRAME}. */
   private following(from: number, to: number): number {
     let slot = from;
     while (slot !== NO_FRAME && this.to[slot] !== to) slot = this.next[slot];

@@ -1,9 +1,6 @@
 /**
- * The gaps of a strobe, in which its sender listens for the acknowledgement.
- *
- * A sender listens in every gap; only one that follows a copy on which the addressee was locked can bring an
- * acknowledgement, so only those are played out. While the sender is locked on something there, it sends no copies; if that
- * was not its acknowledgement it goes on with the next copy that is due, to the end of its strobe.
+ * The gaps between a strobe's copies, in which the sender listens for the ACK. Only gaps after a copy that the destination locked on to are
+ * simulated. While locked on to a frame the sender sends no copies; unless that frame was its ACK, it then resumes the strobe.
  */
 
 import type { Kernel } from "../../kernel/kernel.ts";
@@ -28,12 +25,12 @@ export class Gaps {
     this.leaveKind = kernel.register("gap: leave", (node, serial) => this.leave(node, serial));
   }
 
-  /** An addressee is locked on a copy that begins now: the gap after it may bring an acknowledgement. */
+  /** The destination has locked on to a copy that starts now, so the next gap may bring an ACK. */
   expect(node: number): void {
     this.kernel.after(this.trains.copyUs(node), node, this.listenKind, this.trains.serial(node));
   }
 
-  /** What the sender was locked on is over, and its strobe may not be: it goes on. */
+  /** Resumes an unfinished strobe after the sender's reception ends. */
   released(node: number): void {
     if (this.trains.release(node) && this.air.mode[node] === MODE.listening) this.air.mode[node] = MODE.transmitting;
   }
@@ -43,7 +40,7 @@ export class Gaps {
     if (trains.serial(node) !== serial || !trains.isActive(node) || trains.leftUs(node) <= 0) return;
     air.mode[node] = MODE.listening;
     air.deafen(node, TURNAROUND_US);
-    // The last moment to turn round for the next copy: an acknowledgement has begun by then.
+    // Latest turnaround for the next copy; an ACK would have begun by then.
     kernel.after(COPY_GAP_US - TURNAROUND_US, node, this.leaveKind, serial);
   }
 

@@ -1,9 +1,8 @@
 /**
- * What parents keep for their sleepy leaves (OpenThread, src/core/thread/indirect_sender.cpp and src/core/mac/data_poll_handler.cpp).
- *
- * A frame waits until its leaf asks, however long that takes. It then goes out once for each poll, not repeated by the medium
- * access, until it is acknowledged or has failed after four polls. A parent that has not heard from a leaf for long gives it up,
- * and all that waits for it.
+ * Indirect transmission: frames that parents buffer for sleepy leaves (OpenThread, src/core/thread/indirect_sender.cpp and
+ * src/core/mac/data_poll_handler.cpp).
+ * A frame waits until its leaf polls. It is sent once per poll, without MAC retries, until it is acknowledged or four polls have failed. If
+ * the leaf times out, the parent drops all its frames.
  */
 
 import { stored } from "../../base/stored.ts";
@@ -12,12 +11,12 @@ import { type Kernel, NO_EVENT } from "../../kernel/kernel.ts";
 import type { RadioListener } from "../../net/air/radio-listener.ts";
 import type { FrameQueue } from "./frame-queue.ts";
 
-/** Polls after which a frame that was not acknowledged is given up (OPENTHREAD_CONFIG_MAC_MAX_TX_ATTEMPTS_INDIRECT_POLLS). */
+/** Attempts per frame, one per poll (OPENTHREAD_CONFIG_MAC_MAX_TX_ATTEMPTS_INDIRECT_POLLS). */
 const POLLS_MAX = 4;
-/** The token of a frame that goes out to a leaf: this, less the leaf's number. Other tokens are greater. */
+/** An indirect frame's token is this minus the leaf's index. All other tokens are greater. */
 const FIRST_TOKEN = -3;
 
-/** Whether a frame with this token goes out to a leaf that has asked: it is sent once, and what becomes of it is settled here. */
+/** Whether the token marks an indirect frame, which is sent once and whose outcome is handled here. */
 export function isForPoll(token: number): boolean {
   return token <= FIRST_TOKEN;
 }
@@ -29,28 +28,26 @@ interface HeldFrame {
   hasArrived: boolean;
 }
 
-/** What one leaf's parent has for it, the oldest first. */
+/** Frames buffered for one leaf, oldest first. */
 interface Kept {
   readonly parent: number;
   readonly waiting: HeldFrame[];
-  /** The frame that is being sent. */
   sending: HeldFrame | undefined;
 }
 
-/** What held frames stand on. */
 export interface HeldFramesParts {
   readonly kernel: Kernel;
   readonly queue: FrameQueue;
   readonly listener: RadioListener;
-  /** Serves a node's queue. */
+  /** Triggers the MAC to serve a node's queue. */
   wake(node: number): void;
-  /** After so long without a frame from a leaf its parent gives it up, µs. */
+  /** Child timeout: the inactivity after which a parent drops a leaf. */
   timeoutUs(leaf: number): number;
 }
 
 export class HeldFrames {
   private readonly parts: HeldFramesParts;
-  /** By leaf. */
+  /** Keyed by leaf. */
   private readonly kept = new Map<number, Kept>();
   private readonly heardUs: Float64Array;
   private readonly giveUpStep: Float64Array;
@@ -63,7 +60,7 @@ export class HeldFrames {
     this.giveUpKind = parts.kernel.register("leaf given up", (_parent, leaf) => this.giveUp(leaf));
   }
 
-  /** Keeps a frame until its leaf asks. Each leaf has a queue's room for itself, as with synchronised ones. */
+  /** Buffers a frame until the leaf polls. Each leaf has its own quota, as CSL leaves do. */
   hold(parent: number, leaf: number, frame: Uint8Array, token: number): void {
     const { queue, listener } = this.parts;
     const kept = this.kept.get(leaf) ?? stored(this.kept, leaf, { parent, waiting: [], sending: undefined });
@@ -77,22 +74,21 @@ export class HeldFrames {
     if (this.giveUpStep[leaf] === NO_EVENT) this.planGiveUp(parent, leaf);
   }
 
-  /** Whether anything waits for a leaf. */
   isAnyFor(leaf: number): boolean {
     return (this.kept.get(leaf)?.waiting.length ?? 0) > 0;
   }
 
-  /** Whether a leaf that asks now gets nothing. */
+  /** Whether a poll now would return nothing. */
   hasNoneFor(leaf: number): boolean {
     return !this.isAnyFor(leaf) && this.kept.get(leaf)?.sending === undefined;
   }
 
-  /** A parent has heard from its leaf, so long ago, µs. */
+  /** Records that the parent received a frame from the leaf `agoUs` ago. */
   heard(leaf: number, agoUs = 0): void {
     this.heardUs[leaf] = this.parts.kernel.nowUs - agoUs;
   }
 
-  /** A leaf asks: the oldest frame that waits for it goes out. Returns whether one does. */
+  /** Answers a poll with the oldest buffered frame. Returns whether one is being sent. */
   release(leaf: number): boolean {
     const kept = this.kept.get(leaf);
     if (kept === undefined || kept.sending !== undefined) return kept !== undefined;
@@ -105,7 +101,7 @@ export class HeldFrames {
     return true;
   }
 
-  /** A leaf has got the frame that is being sent to it. Returns whether it is new: an acknowledgement may have been lost. */
+  /** Marks the current frame as received. Returns false for a duplicate caused by a lost ACK. */
   arrived(leaf: number): boolean {
     const sending = this.kept.get(leaf)?.sending;
     const isNew = sending?.hasArrived !== true;
@@ -113,20 +109,20 @@ export class HeldFrames {
     return isNew;
   }
 
-  /** What became of the frame with this token: where it failed, it waits for the next poll. */
+  /** Handles a send outcome; a failed frame waits for the next poll. */
   ended(parent: number, token: number, outcome: SendOutcome): void {
     const kept = this.kept.get(FIRST_TOKEN - token);
     const sent = kept?.sending;
     if (kept === undefined || sent === undefined) return;
     kept.sending = undefined;
-    // Where the channel was busy, the leaf's poll does not count.
+    // A channel access failure does not count as an attempt.
     if (outcome === "lost") sent.failures++;
     if (outcome === "acknowledged") this.parts.listener.sendEnded(parent, sent.token, outcome);
     else if (sent.failures < POLLS_MAX) kept.waiting.unshift(sent);
     else this.lose(parent, sent);
   }
 
-  /** A parent is down: what it held is forgotten. */
+  /** Discards the buffers of a parent that has gone down. */
   stop(parent: number): void {
     for (const [leaf, kept] of this.kept) {
       if (kept.parent !== parent) continue;
@@ -135,7 +131,7 @@ export class HeldFrames {
     }
   }
 
-  /** A leaf has gone to another parent. */
+  /** Reports a leaf's frames as lost when it changes parent. */
   leave(leaf: number): void {
     const kept = this.kept.get(leaf);
     if (kept === undefined) return;

@@ -1,9 +1,8 @@
 /**
- * The physical layer of IEEE 802.15.4 at 2.4 GHz.
- *
- * The channel is taken as 5 MHz wide, as ns-3's lr-wpan does; with the error model of `oqpsk.ts` a noiseless receiver then
- * needs −106.58 dBm for 1 % lost frames of 20 bytes, the condition under which IEEE Std 802.15.4-2006 (6.1.7) defines
- * sensitivity. What a data sheet states above that is the receiver's noise figure.
+ * IEEE 802.15.4 physical layer at 2.4 GHz.
+ * The channel is 5 MHz wide, as in ns-3's lr-wpan. With the O-QPSK error model, an ideal receiver then needs −106.58 dBm for 1 % loss of
+ * 20-byte frames, which is how IEEE Std 802.15.4-2006 (6.1.7) defines sensitivity. The difference from a data sheet's sensitivity is the
+ * receiver's noise figure.
  */
 import { exp, fromDecibel, toDecibel } from "../../base/maths.ts";
 import type { SpreadLayer } from "../../net/air/physical-layer.ts";
@@ -11,7 +10,7 @@ import { SuccessTable } from "../../net/air/success-table.ts";
 import { logBitSuccess } from "./oqpsk.ts";
 import { airtimeUs, BIT_US, BYTE_US, MAX_MPDU_BYTES } from "./standard.ts";
 
-/** Boltzmann's constant, J/K, rounded as in ns-3 (`LrWpanSpectrumValueHelper`), whose noise floor is thereby met exactly. */
+/** Boltzmann's constant, rounded as in ns-3 (`LrWpanSpectrumValueHelper`) to match its noise floor exactly. */
 const BOLTZMANN_J_PER_K = 1.3803e-23;
 /** Reference temperature of noise figures, K (IEEE Std 802.15.4-2006, E.4; ns-3). */
 const REFERENCE_K = 290;
@@ -25,9 +24,8 @@ const SENSITIVITY_PSDU_US = 20 * BYTE_US;
 const SENSITIVITY_SUCCESS = 0.99;
 
 /**
- * 4,096 steps over [0, 4] (up to 6.02 dB); at 4 the bit error rate is 2·10⁻¹⁷, so that a frame of 1,064 bits fails once in
- * 5·10¹³: from there on it is taken as zero. The chord of a convex function lies off by at most h²/8 · max |f″|: the error of
- * a frame's success probability stays below 10⁻⁵ (tested).
+ * 4,096 steps over linear SNR 0 to 4 (6.02 dB). At 4 the BER is 2·10⁻¹⁷ (a 1,064-bit frame fails once in 5·10¹³); above, it is taken as
+ * zero. Linear interpolation errs by at most h²/8 · max |f″|, which keeps the error in frame success probability below 10⁻⁵ (tested).
  */
 const success = new SuccessTable({
   logPerUs: (ratio) => logBitSuccess(ratio) / BIT_US,
@@ -36,7 +34,7 @@ const success = new SuccessTable({
 });
 
 export const layer: SpreadLayer = {
-  // Where the band begins. The centres of channels 11 to 26 lie at 2405 to 2480 MHz, where free space takes up to 0.3 dB more.
+  // Lower band edge. Channels 11 to 26 are at 2405 to 2480 MHz, where free-space loss is up to 0.3 dB higher.
   frequencyHz: 2.4e9,
   longestFrameBytes: MAX_MPDU_BYTES,
   airtimeUs,

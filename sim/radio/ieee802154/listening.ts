@@ -1,60 +1,60 @@
-/** How each node listens, and when the duty-cycled ones wake: pure arithmetic, no event for a wake that hears nothing. */
+/** Each node's duty-cycling policy and wake-up times. Wake-ups are computed, so an idle one needs no event. */
 
 import { uniformBelow } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
 import { CHECK_ON_US } from "./low-power-listening.ts";
 
-/** How a node's receiver is run. */
+/** A node's MAC mode. */
 export type ListeningPolicy =
   /** The receiver is on whenever the node does not transmit. */
   | { readonly kind: "always-on" }
   /**
-   * The node checks the channel once an interval. `independent`: each node at a phase of its own, which senders learn from
-   * its acknowledgements, and know the worse the older the last one is. `locked`: all nodes within `spreadUs` of one
-   * phase, so that a broadcast need not be repeated for a whole interval. `steered`: each node by its own drifting clock, at
-   * a phase of its own until its protocol moves it; what senders know of others is what their own protocol promises.
+   * Low-power listening: one channel check per interval. `independent`: each node has its own phase, which senders learn from ACKs, with an
+   * uncertainty that grows over time. `locked`: all phases lie within `spreadUs`, so broadcasts need not strobe for a whole interval.
+   * `steered`: each node follows its own drifting clock and its protocol sets the phase; senders rely on the guard time that their protocol
+   * declares.
    */
   | {
       readonly kind: "lpl";
       readonly intervalUs: number;
-      /** How much earlier than a known wake a sender begins to strobe at least; where locked, it covers the spread. */
+      /** Minimum lead of a strobe before a known wake-up; in `locked` mode it covers the spread. */
       readonly guardUs: number;
       readonly phase: "independent" | "locked" | "steered";
       readonly spreadUs: number;
-      /** How far a clock may be off, ppm: what senders assume of the receiver's and of their own since their last contact. */
+      /** Drift that senders assume for both clocks since the last contact. */
       readonly clockTolerancePpm: number;
-      /** How long the receiver is on in a check in which nothing is heard, µs; left out: ContikiMAC's on an nRF52840. */
+      /** Receiver on-time of an idle check. Default: ContikiMAC on an nRF52840. */
       readonly checkOnUs?: number;
     }
-  /** The node sleeps, sends when it likes, and asks its parent for what is waiting; broadcasts pass it by. */
+  /** The node sleeps, sends at any time and polls its parent. It receives no broadcasts. */
   | { readonly kind: "sleepy-leaf"; readonly pollIntervalUs: number; readonly parent: number }
-  /** The node sleeps, sends when it likes, and listens once a period for what its parent has; broadcasts pass it by. */
+  /** The node sleeps, sends at any time and listens for its parent once per period. It receives no broadcasts. */
   | {
       readonly kind: "csl";
       readonly periodUs: number;
-      /** After so long without a frame from the leaf its parent gives it up: it polls before that. */
+      /** Inactivity after which the parent drops the leaf, which polls before then. */
       readonly timeoutUs: number;
-      /** How far the clocks of leaf and parent may each be off, ppm. */
+      /** Applies to both leaf and parent. */
       readonly clockTolerancePpm: number;
       readonly parent: number;
     };
 
-/** How a receiver is run, in a byte: asked at every frame, of every receiver. */
+/** Policy as one byte, because it is read for every frame and receiver. */
 const MANNER = { "always-on": 0, "sleepy-leaf": 1, lpl: 2, csl: 3 } as const;
 const { lpl: SAMPLER, "always-on": ALWAYS_ON } = MANNER;
-/** No promise has been made. */
+/** The protocol has declared no guard time. */
 const NO_GUARD = -1;
 const PER_MILLION = 1e6;
 
-/** What nodes promise of their neighbours, and by when. Only where some checks follow their nodes. */
+/** Check schedules and guard times set by protocols. Only with `steered` phases. */
 interface Rhythms {
-  /** Time between two checks by a right clock, µs. */
+  /** Nominal check interval. */
   readonly checkIntervalUs: number;
-  /** The same by each node's clock, of gateways too, who do not check but know when others do. */
+  /** Check interval by each node's clock, including gateways, which track the schedule without checking. */
   readonly intervalUs: Float64Array;
   readonly phaseUs: Float64Array;
   readonly guardUs: Float64Array;
-  /** When each node moved its checks last. */
+  /** When each node last changed its phase. */
   readonly movedUs: Float64Array;
 }
 
@@ -63,15 +63,15 @@ export class Listening {
   /** Whether any node has to be strobed. */
   readonly hasSamplers: boolean;
   private readonly phaseUs: Float64Array;
-  /** Each node's {@link MANNER}. */
+  /** Each node's {@link POLICY_CODE}. */
   private readonly manner: Uint8Array;
-  /** Time between two checks, µs: of all that check, or, where they differ, of each node. */
+  /** Check interval: one number if common to all, else per node. */
   private readonly intervalUs: number | Float64Array;
   private readonly rhythms: Rhythms | undefined;
 
   /**
-   * @param keys each node's key of the purpose "listening-phase"
-   * @param clockDriftPpm by how much each node's clock runs fast; matters where checks follow their nodes
+   * @param keys each node's "listening-phase" key
+   * @param clockDriftPpm positive if the clock runs fast; used for steered phases
    */
   constructor(policies: readonly ListeningPolicy[], keys: Keys, clockDriftPpm?: (node: number) => number) {
     this.policies = policies;
@@ -90,15 +90,15 @@ export class Listening {
     this.intervalUs = intervalsOf(policies, this.rhythms);
   }
 
-  /** Time between two checks of those that follow their nodes, µs of each node's clock; `undefined` where there are none. */
+  /** Check interval of steered nodes, in local time; `undefined` if there are none. */
   get checkIntervalUs(): number | undefined {
     return this.rhythms?.checkIntervalUs;
   }
 
   /**
-   * A node checks at this time, and every interval of its clock from there on, if its checks follow it.
-   * @param beatUs of the run, not whole
-   * @param guardUs how far its neighbours' checks are from its own at most, by what it says
+   * Sets a steered node's schedule: a check at `beatUs` and every local interval after it.
+   * @param beatUs simulation time, possibly fractional
+   * @param guardUs declared maximum offset of its neighbours' checks
    */
   keepRhythm(node: number, beatUs: number, guardUs: number | undefined, nowUs: number): void {
     const { rhythms } = this;
@@ -113,23 +113,23 @@ export class Listening {
     rhythms.movedUs[node] = nowUs;
   }
 
-  /** How far a node says that its neighbours' checks are from its own beat at most, µs; `undefined` where it does not say. */
+  /** Declared maximum offset between a node's checks and its neighbours', if any. */
   promisedGuardUs(node: number): number | undefined {
     const guardUs = this.rhythms?.guardUs[node] ?? NO_GUARD;
     return guardUs === NO_GUARD ? undefined : guardUs;
   }
 
-  /** Whether a node's checks have been moved since a time. */
+  /** Whether a node's phase has changed since `sinceUs`. */
   hasMovedSince(node: number, sinceUs: number): boolean {
     return (this.rhythms?.movedUs[node] ?? -1) >= sinceUs;
   }
 
-  /** The first beat of a node's own rhythm at or after `fromUs`. */
+  /** The first check of a node's steered schedule at or after `fromUs`. */
   nextBeatUs(node: number, fromUs: number): number {
     return nextOf(this.rhythms!.intervalUs[node], this.rhythms!.phaseUs[node], fromUs);
   }
 
-  /** The longest time between two checks of a node, µs; 0 where nobody makes any. */
+  /** The longest check interval of any node; 0 if none checks. */
   get longestIntervalUs(): number {
     const { intervalUs } = this;
     return typeof intervalUs === "number" ? intervalUs : intervalUs.reduce((most, each) => Math.max(most, each), 0);
@@ -139,41 +139,41 @@ export class Listening {
     return this.manner[node] === SAMPLER;
   }
 
-  /** Whether a resting receiver is on now and then, be it for a check or for a window. */
+  /** Whether the node uses LPL checks or CSL windows. */
   samples(node: number): boolean {
     return this.manner[node] >= SAMPLER;
   }
 
-  /** Whether the receiver is off when the node has nothing to do. */
+  /** Whether the receiver is off while the node is idle. */
   rests(node: number): boolean {
     return this.manner[node] !== ALWAYS_ON;
   }
 
-  /** Time between two checks of a node, µs; 0 where it makes none. */
+  /** A node's check interval; 0 if it makes no checks. */
   intervalOf(node: number): number {
     const { manner, intervalUs } = this;
     if (manner[node] !== SAMPLER) return 0;
     return typeof intervalUs === "number" ? intervalUs : intervalUs[node];
   }
 
-  /** How long a node's receiver is on in a check in which nothing is heard, µs. */
+  /** Receiver on-time of an idle check. */
   checkOnUs(node: number): number {
     const policy = this.policies[node];
     return (policy.kind === "lpl" ? policy.checkOnUs : undefined) ?? CHECK_ON_US;
   }
 
-  /** The first wake of a sampling node at or after `fromUs`. */
+  /** The first wake-up of an LPL node at or after `fromUs`. */
   nextWakeUs(node: number, fromUs: number): number {
     return nextOf(this.intervalOf(node), this.phaseUs[node], fromUs);
   }
 
-  /** The first window of a synchronised leaf to be counted from `fromUs` or later. */
+  /** The first window of a CSL leaf at or after `fromUs`. */
   nextWindowUs(leaf: number, fromUs: number): number {
     const policy = this.policies[leaf];
     return nextOf(policy.kind === "csl" ? policy.periodUs : 0, this.phaseUs[leaf], fromUs);
   }
 
-  /** How long ago a sampling node woke last, as seen at `nowUs`. */
+  /** Time since an LPL node's last wake-up. */
   sinceWakeUs(node: number, nowUs: number): number {
     const interval = this.intervalOf(node);
     const phase = this.phaseUs[node];
@@ -181,12 +181,12 @@ export class Listening {
   }
 }
 
-/** Wakes fall on whole µs: those that do not are the next. */
+/** Rounded up to whole µs. */
 function nextOf(interval: number, phase: number, fromUs: number): number {
   return Math.ceil(phase + Math.max(0, Math.ceil((fromUs - phase) / interval)) * interval);
 }
 
-/** Between two checks: by a right clock, or by the nodes' own where they follow their nodes. */
+/** Nominal intervals, or local-clock intervals for steered nodes. */
 function intervalsOf(policies: readonly ListeningPolicy[], rhythms: Rhythms | undefined): number | Float64Array {
   const intervalUs = Float64Array.from(policies, (policy, node) => {
     if (policy.kind !== "lpl") return 0;
@@ -196,7 +196,7 @@ function intervalsOf(policies: readonly ListeningPolicy[], rhythms: Rhythms | un
   return intervalUs.every((each) => each === 0 || each === one) ? one : intervalUs;
 }
 
-/** @throws RangeError where checks that follow their nodes have different intervals: the scenario is to be refused before */
+/** @throws RangeError if steered intervals differ, which scenario validation should have rejected */
 function rhythmsOf(
   policies: readonly ListeningPolicy[],
   clockDriftPpm: ((node: number) => number) | undefined,

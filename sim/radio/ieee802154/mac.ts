@@ -1,10 +1,7 @@
 /**
- * Medium access of IEEE 802.15.4 without beacons: acknowledgements and repetitions (7.5.6) over unslotted CSMA-CA
- * (`contention.ts`).
- *
- * Each node serves one frame at a time: access to the channel, turn-round, transmission, and (unicast) the wait for an
- * acknowledgement, which is a frame on the air like any other. While a frame waits for its receiver to wake up, others may
- * go first (`agenda.ts`). A node without anything to send has no event.
+ * IEEE 802.15.4 MAC without beacons: unslotted CSMA-CA, acknowledgements and retransmissions (7.5.6).
+ * Each node serves one frame at a time: channel access, turnaround, transmission and, for unicast, the wait for an ACK, which is a frame on
+ * the air like any other. A frame that waits for its receiver to wake up may be overtaken. Idle nodes have no events.
  */
 
 import type { SendOutcome } from "../../host.ts";
@@ -25,20 +22,19 @@ import { PHASE, Service } from "./service.ts";
 import * as phy from "./standard.ts";
 import type { Transmissions } from "./transmissions.ts";
 
-/** What the medium access stands on. */
 export interface MacParts extends AgendaParts {
   readonly air: Air;
   readonly transmissions: Transmissions;
   readonly listener: RadioListener;
   readonly account: AwakeAccount;
-  /** `aloha` sends without looking or waiting: for checks against theory. */
+  /** `aloha` skips CCA and back-off, for validation against theory. */
   readonly access: "csma-ca" | "aloha";
-  /** How often a frame is sent again for want of an acknowledgement, unless its addressee polls for it or has windows. */
+  /** Retransmission limit, except for frames to sleepy or CSL leaves. */
   readonly retries: number;
 }
 
 export class Mac {
-  /** Whether a resting radio is kept on for a frame that it expects. */
+  /** Per node: whether a duty-cycled radio is kept on for an expected frame. */
   readonly heldAwake: Uint8Array;
   private readonly parts: MacParts;
   private readonly service: Service;
@@ -76,14 +72,14 @@ export class Mac {
     });
   }
 
-  /** A frame has been queued: serves it, unless another is in service that need not wait. */
+  /** Call after queuing a frame. Starts serving it, unless another frame is active. */
   wake(node: number): void {
     const phase = this.service.phase[node];
     if (phase === PHASE.idle) this.contention.next(node);
     else if (phase === PHASE.waiting) this.contention.reconsider(node);
   }
 
-  /** Keeps a resting radio on, or turns it on, for a frame that it expects; or lets it rest. */
+  /** Keeps a duty-cycled radio on for an expected frame, or releases it. */
   hold(node: number, isHeld: boolean): void {
     this.heldAwake[node] = isHeld ? 1 : 0;
     if (!isHeld) this.rest(node);
@@ -93,7 +89,7 @@ export class Mac {
     }
   }
 
-  /** Forgets everything that the node was about to do, and cuts what it has on the air. */
+  /** Cancels a node's pending work and aborts its transmission. */
   powerDown(node: number): void {
     const { air, queue, strobing } = this.parts;
     this.service.callOff(node);
@@ -110,12 +106,15 @@ export class Mac {
     this.heldAwake[node] = 0;
   }
 
-  /** The frame that a node has on the air; `undefined` where that is an acknowledgement. */
+  /** The frame being transmitted; `undefined` for an ACK. */
   frameOf(node: number): Uint8Array | undefined {
     return this.acknowledging.active[node] === 1 ? undefined : this.parts.queue.bytesOf(this.service.slot[node]);
   }
 
-  /** A receiver has got a transmission whole that was meant for it. @param frame see {@link frameOf} */
+  /**
+   * Handles an intact frame at an intended receiver.
+   * @param frame `undefined` for an ACK
+   */
   received(node: number, from: number, frame: Uint8Array | undefined): void {
     const { air, listener } = this.parts;
     listener.outcomeAt(node, from, "received");
@@ -127,7 +126,7 @@ export class Mac {
     else this.receiveUnicast(node, from, frame);
   }
 
-  /** Puts a resting radio back to sleep, unless it still has something to do. */
+  /** Puts a duty-cycled radio back to sleep if it is idle. */
   rest(node: number): void {
     const { air, listening, listener, account } = this.parts;
     if (!listening.rests(node) || air.mode[node] !== MODE.listening) return;
@@ -138,13 +137,13 @@ export class Mac {
     listener.radioState(node, listening.samples(node) ? "sampling" : "off");
   }
 
-  /** Where its frame is strobed, the sender has heard the acknowledgement in a gap: no more copies are needed. */
+  /** An ACK in a strobe gap also ends the strobe. */
   private takeAcknowledgement(node: number): void {
     this.cutStrobe(node);
     if (this.service.phase[node] !== PHASE.awaiting) return;
     const { queue, strobing } = this.parts;
     const slot = this.service.slot[node];
-    // A burst tells nothing of when its receiver wakes up.
+    // ACKs within a burst do not reveal the receiver's phase.
     if (!this.bursts.isRunning(node)) strobing.learn(node, queue.addressee(slot));
     this.space(node);
     this.finish(node, "acknowledged");
@@ -157,13 +156,16 @@ export class Mac {
   }
 
   private receiveUnicast(node: number, from: number, frame: Uint8Array): void {
-    // Where it came in a gap of the node's own strobe: there is no acknowledging it between copies.
+    // A frame received in a gap of the node's own strobe cannot be acknowledged between copies.
     this.cutStrobe(node);
     if (this.parts.listening.isSampler(node)) this.bursts.received(node, from);
     if (this.acknowledging.begin(node, from)) this.parts.listener.deliver(node, frame, from);
   }
 
-  /** The frame in service is sent after so long, µs. @param isLast whether the event does nothing else */
+  /**
+   * Transmits the current frame after `afterUs`.
+   * @param isLast whether this is the event's last action
+   */
   private goAhead(node: number, afterUs: number, isLast = true): void {
     const { transmissions, air, listening, listener } = this.parts;
     if (listening.rests(node)) listener.radioState(node, "listen");
@@ -213,7 +215,7 @@ export class Mac {
     if (to === TO_ALL && this.service.phase[node] === PHASE.sending) this.finish(node, "sent");
   }
 
-  /** The node's next frame keeps its distance from this one, or from its acknowledgement (7.5.1.3). */
+  /** Interframe spacing runs from the end of the frame or of its ACK (7.5.1.3). */
   private space(node: number): void {
     const { kernel, queue } = this.parts;
     const mpduBytes = queue.bytesOf(this.service.slot[node]).length + phy.MAC_OVERHEAD_BYTES;
@@ -245,7 +247,7 @@ export class Mac {
     return windows?.isLeaf(queue.addressee(slot)) === true ? WINDOW_RETRIES : retries;
   }
 
-  /** The frame in service has failed, for good unless it goes on waiting for its addressee's next poll. */
+  /** Fails the current frame. The failure is final unless the frame waits for another poll. */
   private fail(node: number, outcome: SendOutcome, reason: FrameOutcome): void {
     const { queue, listener } = this.parts;
     if (!isForPoll(queue.tokenOf(this.service.slot[node]))) listener.outcomeAt(node, node, reason);
@@ -254,7 +256,7 @@ export class Mac {
 
   private turnToListening(node: number): void {
     const { air, listener } = this.parts;
-    // A sender may have been listening, or receiving, in a gap of its strobe.
+    // The sender may already be listening or receiving in a strobe gap.
     if (air.mode[node] === MODE.transmitting) {
       air.mode[node] = MODE.listening;
       air.deafen(node, phy.TURNAROUND_US);
@@ -262,7 +264,7 @@ export class Mac {
     listener.radioState(node, "listen");
   }
 
-  /** Takes the frame in service off the queue, says what became of it, and goes on with the next. */
+  /** Dequeues the current frame, reports its outcome and moves on to the next. */
   private finish(node: number, outcome: SendOutcome): void {
     const { queue, listener } = this.parts;
     this.service.callOff(node);

@@ -1,4 +1,4 @@
-/** Radios of IEEE 802.15.4 as a medium. */
+/** The IEEE 802.15.4 medium: reachability, listening costs, modelling assumptions and link layer. */
 import type { Board } from "../../../models/board/board.ts";
 import { fromDecibel } from "../../base/maths.ts";
 import { hearersIn, NOISE_UNITS } from "../../net/air/rows.ts";
@@ -14,7 +14,7 @@ import { MAX_PAYLOAD_BYTES, MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./stan
 import { checkC, emptyWindowC, frameWakeC } from "./wake-up.ts";
 
 const US_PER_S = 1e6;
-/** Before a frame's first look at the channel. */
+/** Mean back-off before a frame's first CCA. */
 const MEAN_BACKOFF_US = (((1 << MIN_BACKOFF_EXPONENT) - 1) * UNIT_BACKOFF_US) / 2;
 
 export function ieee802154Medium(spec: Ieee802154Spec): Medium {
@@ -38,8 +38,8 @@ export function ieee802154Medium(spec: Ieee802154Spec): Medium {
 }
 
 /**
- * Where nodes sample the channel, a link to one that rests is of use only if its check can see it. (Which of the resting ones
- * sample and which poll is settled only once it is known who relays for whom: the graph must not depend on it.)
+ * With LPL, a link to a duty-cycled node is usable only if it exceeds the CCA threshold. This applies to all duty-cycled nodes, because LPL
+ * and polling roles are assigned later, from this graph.
  */
 function fieldOf({ rows, listening, ccaAboveNoiseDb }: Ieee802154Spec): RadioField {
   const ccaUnits = fromDecibel(ccaAboveNoiseDb) * NOISE_UNITS;
@@ -49,15 +49,12 @@ function fieldOf({ rows, listening, ccaAboveNoiseDb }: Ieee802154Spec): RadioFie
   return { layer, rows, canWake };
 }
 
-/**
- * A leaf that sleeps wakes to send, so its crystal runs through the back-off. Others mostly wake to what a channel check has
- * heard.
- */
+/** A sleepy leaf wakes to send, so its crystal runs through the back-off. LPL nodes mostly wake after a channel check. */
 function wakeC({ kind }: ListeningSpec, board: Board): number {
   return kind === "always-on" ? 0 : frameWakeC(board, kind === "lpl" ? 0 : MEAN_BACKOFF_US);
 }
 
-/** Of the windows of a synchronised leaf, what the shortest would draw. */
+/** Mean current of idle listening; for CSL, assumes the shortest window. */
 function checksA(policy: ListeningSpec, board: Board): number {
   if (policy.kind === "csl") return (emptyWindowC(board, SHORTEST_WINDOW_US) * US_PER_S) / policy.periodUs;
   if (policy.kind !== "lpl") return 0;

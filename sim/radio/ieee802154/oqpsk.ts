@@ -10,7 +10,7 @@ import { exp, ln } from "../../base/maths.ts";
 /** C(16, k) for k = 2 … 16. */
 const COMBINATIONS = [120, 560, 1820, 4368, 8008, 11440, 12870, 11440, 8008, 4368, 1820, 560, 120, 16, 1];
 const FIRST_TERM = 2;
-/** Below this, ln(1 − p) is −p − p²/2 to the last bit but one, and 1 − p would lose most of p. */
+/** Below this, −p − p²/2 equals ln(1 − p) to the second-last bit, while 1 − p would lose precision. */
 const SMALL_PROBABILITY = 1e-6;
 
 /** Bit error rate at a linear signal-to-interference-and-noise ratio, in [0, 1/2]. */
@@ -24,7 +24,7 @@ export function bitErrorRate(sinr: number): number {
   return Math.min(0.5, Math.max(0, sum / 30));
 }
 
-/** ln(1 − BER): what each bit adds to the logarithm of a frame's chance of arriving whole. */
+/** ln(1 − BER): each bit's contribution to the log of the frame success probability. */
 export function logBitSuccess(sinr: number): number {
   const rate = bitErrorRate(sinr);
   return rate < SMALL_PROBABILITY ? -rate - (rate * rate) / 2 : ln(1 - rate);

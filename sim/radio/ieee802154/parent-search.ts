@@ -1,25 +1,23 @@
 /**
- * How a leaf that sleeps looks for a parent that no longer answers, as OpenThread's does: after four frames in a row without an
- * acknowledgement it is detached (mesh_forwarder.cpp, `UpdateNeighborLinkFailures`), polls no more, and tries to attach, at first
- * often, then every 20 minutes (mle.cpp, `GetAttachStartDelay`).
- *
- * Where routes are fixed only its old parent can answer: a poll stands for the request, and the leaf listens for as long as it
- * would for other parents. Where they are not, the network layer asks these (`net/rpl/sleepers.ts`). What its protocol sends
- * meanwhile goes out, and ends the search where it is acknowledged (OpenThread drops it: its leaf would have found another parent
- * soon).
+ * Re-attachment of a sleeping leaf whose parent stops answering, as in OpenThread. After four consecutive unacknowledged frames the leaf
+ * detaches (mesh_forwarder.cpp, `UpdateNeighborLinkFailures`), stops polling and tries to attach, backing off to every 20 minutes (mle.cpp,
+ * `GetAttachStartDelay`).
+ * With static routes only the old parent can answer: a poll stands in for the parent request, and the leaf listens for the usual time.
+ * Otherwise the network layer asks other parents (`net/rpl/sleepers.ts`). Protocol frames are still sent during the search, and an ACK ends
+ * it (OpenThread drops them, but its leaf would soon find another parent).
  */
 import type { SendOutcome } from "../../host.ts";
 
-/** So many frames in a row are lost before a parent is given up (kFailedRouterTransmissions). */
+/** Consecutive lost frames before detaching (kFailedRouterTransmissions). */
 const FAILED_FRAMES = 4;
-/** The pause after the first attempt, which doubles up to the longest (OPENTHREAD_CONFIG_MLE_ATTACH_BACKOFF_*_INTERVAL). */
+/** Pause after the first attempt; doubles up to the maximum (OPENTHREAD_CONFIG_MLE_ATTACH_BACKOFF_*_INTERVAL). */
 const SHORTEST_PAUSE_US = 251_000;
 const LONGEST_PAUSE_US = 1_200_000_000;
 /** How long one attempt listens for parents: kParentRequestRouterTimeout and kParentRequestReedTimeout. */
 export const ATTEMPT_US: number = 750_000 + 1_250_000;
 
 export class ParentSearch {
-  /** By leaf: frames lost in a row, and attempts since the parent was given up; 0: it has a parent. */
+  /** Per leaf: consecutive lost frames, and attach attempts (0 while attached). */
   private readonly lost: Uint8Array;
   private readonly attempts: Uint8Array;
 
@@ -32,21 +30,20 @@ export class ParentSearch {
     return this.attempts[leaf] > 0;
   }
 
-  /** What became of a frame to the parent tells whether it is there. Returns whether a search begins or ends with it. */
+  /** Records the outcome of a frame to the parent. Returns whether a search starts or ends. */
   learn(leaf: number, outcome: SendOutcome): boolean {
     if (outcome === "acknowledged") return this.end(leaf);
-    // Where the channel was busy, that says nothing.
+    // Channel access failures do not count.
     if (outcome !== "lost" || this.isOn(leaf) || ++this.lost[leaf] < FAILED_FRAMES) return false;
     this.attempts[leaf] = 1;
     return true;
   }
 
-  /** An attempt was in vain. */
   goOn(leaf: number): void {
     if (this.pauseUs(leaf) < LONGEST_PAUSE_US) this.attempts[leaf]++;
   }
 
-  /** The parent has answered, or the leaf is off. Returns whether that ends a search. */
+  /** Resets the leaf after an answer or a power-down. Returns whether it was searching. */
   end(leaf: number): boolean {
     const wasOn = this.isOn(leaf);
     this.lost[leaf] = 0;
@@ -54,7 +51,7 @@ export class ParentSearch {
     return wasOn;
   }
 
-  /** From the last attempt, or frame, to the next attempt. */
+  /** Pause before the next attempt. */
   pauseUs(leaf: number): number {
     return Math.min(LONGEST_PAUSE_US, SHORTEST_PAUSE_US * (1 << (this.attempts[leaf] - 1)));
   }

@@ -1,4 +1,4 @@
-/** Stands between the medium access and the listener and passes everything on: the base of those that take out what is their own. */
+/** A {@link RadioListener} that forwards every call. Subclasses intercept their own frames. */
 import type { SendOutcome } from "../../host.ts";
 import type { RadioListener, RadioState } from "../../net/air/radio-listener.ts";
 import type { FrameOutcome } from "../../net/outcome.ts";

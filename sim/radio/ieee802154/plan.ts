@@ -1,4 +1,4 @@
-/** From the settings of IEEE 802.15.4 to a medium: how loud radios are, and how each listens. */
+/** Builds an IEEE 802.15.4 network spec from the settings: received powers and each node's MAC mode. */
 import { type Board, radioOf } from "../../../models/board/board.ts";
 import type { Values } from "../../base/parameters.ts";
 import { aboveNoiseDb, noiseFloorDbm } from "../../net/air/physical-layer.ts";
@@ -16,9 +16,8 @@ import { checkOnUs } from "./wake-up.ts";
 type RadioSettings = Values<typeof parameters>;
 
 /**
- * What is left out of wide fields: links 10 dB below the noise, at nodes that are on the air a thousandth of the time. Own
- * choice: among 1,000 nodes 30 m apart that broadcast every second it keeps a seventh of the links and lets 0.4 % more frames
- * arrive.
+ * Pruning in large fields: links 10 dB below the noise floor, at a transmit duty cycle of 0.1 %. Our choice: with 1,000 nodes 30 m apart
+ * that broadcast every second, it keeps a seventh of the links and delivers 0.4 % more frames.
  */
 const CUT_OFF_BELOW_NOISE_DB = 10;
 const ACTIVITY = 0.001;
@@ -30,7 +29,10 @@ const OPENTHREAD_RETRIES = 15;
 /** Linux, net/mac802154/iface.c, ieee802154_if_setup: tx_queue_len. OpenThread's host for border routers has 256 buffers. */
 const GATEWAY_QUEUE_FRAMES = 300;
 
-/** @throws RadioError where nodes cannot listen as the settings say */
+/**
+ * Builds the network spec for a site.
+ * @throws RadioError if the MAC modes cannot be satisfied
+ */
 export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee802154Spec {
   const { vertices, boards, loss } = site;
   const rows = site.rowsOf({
@@ -63,13 +65,13 @@ export function planIeee802154(radio: RadioSettings, site: RadioSite): Ieee80215
   return { ...spec, listening: listeningByRole(radio, site, reachability) };
 }
 
-/** As often as the software does whose way to listen the nodes have. Comparisons with ns-3 are by the standard's default. */
+/** The default of the stack that the MAC mode comes from; the standard's for comparisons with ns-3. */
 function usualRetries({ listening, leaves, errorRule }: RadioSettings): number {
   if (errorRule === "ns3") return MAX_FRAME_RETRIES;
   return listening.kind === "lpl" || leaves?.kind === "lpl" ? CONTIKI_RETRIES : OPENTHREAD_RETRIES;
 }
 
-/** Gateways are always on; nodes that relay for others, and those that do not, listen as the settings say. */
+/** Gateways are always on; relays and leaves follow their respective settings. */
 function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Reachability): ListeningSpec[] {
   const { graph, meanLoss } = reachability;
   const { vertices } = site;
@@ -120,7 +122,7 @@ function listeningByRole(radio: RadioSettings, site: RadioSite, reachability: Re
   });
 }
 
-/** What sleeps keeps its neighbours waiting, which costs their batteries more than the mains save. */
+/** A sleeping relay keeps its neighbours waiting, which drains their batteries only to save mains power. */
 function sleepingOnMains({ listening, leaves }: RadioSettings): RadioError {
   const ofLeaves = listening.kind === "lpl" ? (leaves?.kind ?? "sleepy-leaf") : listening.kind;
   return new RadioError(
@@ -133,7 +135,7 @@ function sleepingOnMains({ listening, leaves }: RadioSettings): RadioError {
 
 type CslSettings = Extract<RadioSettings["listening"], { readonly kind: "csl" }>;
 
-/** A parent that sleeps would miss most of what its leaves send whenever they like. */
+/** A sleeping parent would miss most of its leaves' unscheduled frames. */
 function sleepingParent(leaf: string, parent: string, { listening }: RadioSettings): RadioError {
   return new RadioError(
     ["leaves"],
@@ -143,7 +145,7 @@ function sleepingParent(leaf: string, parent: string, { listening }: RadioSettin
   );
 }
 
-/** @throws RadioError where windows would run into each other before the leaf polls */
+/** @throws RadioError if windows would overlap before the leaf polls */
 function cslOf(
   { period, timeout }: CslSettings,
   role: "listening" | "leaves",
@@ -173,7 +175,7 @@ function lplOf(
     kind: "lpl",
     intervalUs: interval,
     checkOnUs: Math.min(check ?? boardsCheckUs, interval),
-    // Locked phases are known as well as they are kept: the spread is all that a guard has to cover there.
+    // With locked phases the guard only has to cover the spread.
     guardUs: phase === "locked" ? Math.min(guard, 2 * spread) : guard,
     phase,
     spreadUs: spread,
@@ -181,7 +183,7 @@ function lplOf(
   };
 }
 
-/** Nodes that follow each other have one interval, or their checks could not fall together. */
+/** Steered nodes need a common interval for their checks to coincide. */
 function checkSteering({ listening, leaves }: RadioSettings): void {
   const isSteered = (settings: typeof listening | undefined) =>
     settings?.kind === "lpl" && settings.phase === "steered";

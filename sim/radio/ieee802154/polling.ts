@@ -1,11 +1,8 @@
 /**
- * Sleepy leaves: what is for them waits at their parents until they ask for it (IEEE Std 802.15.4-2006, 7.5.6.3), as OpenThread's
- * do (src/core/mac/data_poll_sender.cpp).
- *
- * A poll is a frame on the air like any other, acknowledged by the parent, which then sends one waiting frame (`held-frames.ts`);
- * the leaf stays awake for it. An acknowledgement, and each frame from the parent, says whether more wait (the frame-pending
- * bit); if so, the leaf asks again at once. While it expects an answer it polls fast. A parent that does not answer is given up
- * (`parent-search.ts`).
+ * Data polling by sleepy leaves (IEEE Std 802.15.4-2006, 7.5.6.3), as in OpenThread (src/core/mac/data_poll_sender.cpp).
+ * A poll is an ordinary frame. The parent acknowledges it and sends one buffered frame (`held-frames.ts`), for which the leaf stays awake.
+ * If an ACK or a frame has the frame-pending bit set, the leaf polls again at once. It polls fast while it expects a reply, and detaches
+ * from a parent that stops answering (`parent-search.ts`).
  */
 
 import type { SendOutcome } from "../../host.ts";
@@ -23,47 +20,47 @@ import { PassingListener } from "./passing-listener.ts";
 import { ACKNOWLEDGED_AFTER_US } from "./quiet-exchange.ts";
 import * as phy from "./standard.ts";
 
-/** No token of a sender's own. */
+/** Distinct from all sender tokens. */
 const POLL_TOKEN = -1;
 const NOBODY = -1;
 const PER_MILLION = 1e6;
 /**
- * macMaxFrameTotalWaitTime with the default attributes: how long a leaf waits for what it was promised (7.4.2). Its parent
- * may back off macMaxCSMABackoffs times, for the longest each time, before the longest frame: 1,986 symbols.
+ * macMaxFrameTotalWaitTime with default attributes: how long a leaf waits for a pending frame (7.4.2). Covers macMaxCSMABackoffs maximal
+ * back-offs and the longest frame: 1,986 symbols.
  */
 export const FRAME_WAIT_US = longestBackoffsUs() + phy.airtimeUs(phy.MAX_MPDU_BYTES);
-/** Between two polls of a leaf that expects an answer (kFastPollPeriod). */
+/** Poll period while a reply is expected (kFastPollPeriod). */
 export const FAST_POLL_US = 188_000;
-/** So many fast polls are spent on an answer (kDefaultFastPolls); who repeats a question expects its answer once more. */
+/** Fast polls per expected reply (kDefaultFastPolls); a repeated request restarts the count. */
 const FAST_POLLS = 8;
-/** A poll follows at the earliest so long after what made it necessary (OPENTHREAD_CONFIG_MAC_MINIMUM_POLL_PERIOD). */
+/** Minimum delay before a poll (OPENTHREAD_CONFIG_MAC_MINIMUM_POLL_PERIOD). */
 const SOONEST_POLL_US = 10_000;
-/** So many polls in a row go out at once where the frame promised did not come (kQuickPollsAfterTimeout). */
+/** Immediate polls after a pending frame fails to arrive (kQuickPollsAfterTimeout). */
 const QUICK_POLLS = 5;
-/** After so long without a frame from a leaf its parent gives it up (OPENTHREAD_CONFIG_MLE_CHILD_TIMEOUT_DEFAULT, 240 s). */
+/** Inactivity after which a parent drops a leaf (OPENTHREAD_CONFIG_MLE_CHILD_TIMEOUT_DEFAULT, 240 s). */
 const CHILD_TIMEOUT_US = 240_000_000;
 
-/** What leaves stand on, whether they poll or have windows. */
+/** Dependencies shared by polling and CSL leaves. */
 export interface LeafParts {
   readonly kernel: Kernel;
   readonly air: Air;
   readonly queue: FrameQueue;
   readonly listening: Listening;
   readonly listener: RadioListener;
-  /** Serves a node's queue. */
+  /** Triggers the MAC to serve a node's queue. */
   wake(node: number): void;
-  /** Keeps a leaf's radio on, or lets it rest. */
+  /** Keeps a leaf's radio on, or releases it. */
   hold(node: number, isHeld: boolean): void;
   /** Whether frames are encrypted. */
   readonly isSecured?: boolean | undefined;
-  /** Told of each leaf that stays awake for other parents; left out: only its old one can answer. */
+  /** Called when a leaf stays awake to find a new parent. If omitted, only its old parent can answer. */
   readonly parentSought?: ((leaf: number) => void) | undefined;
 }
 
 export interface PollingParts extends LeafParts {
-  /** By how much a node's clock runs fast, ppm; left out: not at all. */
+  /** Positive if the clock runs fast. Default: 0. */
   readonly clockDriftPpm?: ((node: number) => number) | undefined;
-  /** See {@link QuietExchange.play}; left out: never. */
+  /** Optional fast path: see {@link QuietExchange.play}. */
   readonly playAtOnce?: ((leaf: number, to: number, frame: Uint8Array) => boolean) | undefined;
 }
 
@@ -72,16 +69,16 @@ export class Polling extends PassingListener {
   private readonly held: HeldFrames;
   private readonly search: ParentSearch;
   private readonly request: Uint8Array;
-  /** Between two polls of each leaf by its own clock, µs, so that leaves which ask at one time do not do so for ever. */
+  /** Poll interval by each leaf's own clock, so that simultaneous polls drift apart. */
   private readonly intervalUs: Float64Array;
   /** Each leaf's parent; {@link NOBODY} for other nodes. */
   private readonly parentOf: Int32Array;
-  /** Whether a leaf's poll is on its way, and whether its parent then had something. */
+  /** Per leaf: whether a poll is in progress, and whether the parent had a frame for it. */
   private readonly isAsking: Uint8Array;
   private readonly isPromised: Uint8Array;
-  /** Whether something waited for a leaf as its parent got its last frame, and so says the acknowledgement. */
+  /** Per leaf: the frame-pending bit in the ACK of its last frame. */
   private readonly isMoreWaiting: Uint8Array;
-  /** Polls in a row after which the frame promised did not come. */
+  /** Consecutive polls whose pending frame did not arrive. */
   private readonly timeouts: Uint8Array;
   private readonly fastPollsLeft: Uint8Array;
   private readonly askedUs: Float64Array;
@@ -111,14 +108,14 @@ export class Polling extends PassingListener {
     this.waitStep = new Float64Array(policies.length).fill(NO_EVENT);
     this.pollKind = parts.kernel.register("poll", (leaf) => this.ask(leaf, true));
     this.waitKind = parts.kernel.register("poll: wait ends", (leaf) => this.waitInVain(leaf));
-    // Who polls less often than parents expect has to tell them so, or is given up between two polls.
+    // A leaf that polls less often than the default timeout has to request a longer one.
     const timeoutUs = (leaf: number) =>
       Math.max(CHILD_TIMEOUT_US, this.intervalUs[leaf] + FAILED_POLLS * POLL_AGAIN_US);
     this.search = new ParentSearch(policies.length);
     this.held = new HeldFrames(policies.length, { ...parts, timeoutUs });
   }
 
-  /** A leaf comes up: it asks once an interval. */
+  /** Starts periodic polling at power-up. */
   start(node: number): void {
     if (this.parentOf[node] === NOBODY) return;
     this.held.heard(node);
@@ -126,7 +123,7 @@ export class Polling extends PassingListener {
     this.planPoll(node);
   }
 
-  /** A node goes down: what it held is forgotten. */
+  /** Clears a node's state at power-down. */
   stop(node: number): void {
     const { kernel } = this.parts;
     this.held.stop(node);
@@ -137,17 +134,17 @@ export class Polling extends PassingListener {
     this.fastPollsLeft[node] = 0;
   }
 
-  /** Whether a frame has to wait at its sender until its addressee asks. No one but its parent is asked by a leaf. */
+  /** Whether a frame must be buffered until its destination polls. Leaves poll only their parent. */
   isFor(node: number, to: number): boolean {
     return to >= 0 && this.parentOf[to] === node;
   }
 
-  /** Keeps a frame for a leaf until it asks. */
+  /** Buffers a frame until the leaf polls. */
   hold(node: number, leaf: number, frame: Uint8Array, token: number): void {
     this.held.hold(node, leaf, frame, token);
   }
 
-  /** A node has sent what will be answered, or the answer has come: see {@link ChanceCarrier.expectAnswer}. */
+  /** Starts or stops fast polling: see {@link ChanceCarrier.expectAnswer}. */
   expectAnswer(node: number, isExpected: boolean): void {
     if (this.parentOf[node] === NOBODY) return;
     const wasFast = this.fastPollsLeft[node] > 0;
@@ -155,13 +152,13 @@ export class Polling extends PassingListener {
     if (wasFast !== isExpected) this.planPoll(node);
   }
 
-  /** A leaf stays awake for other parents. */
+  /** Keeps a leaf awake for one attach attempt. */
   seekParent(leaf: number): void {
     this.stayOn(leaf, ATTEMPT_US);
     this.parts.parentSought?.(leaf);
   }
 
-  /** A leaf has another parent: what waits for it at the one before is lost. */
+  /** Re-parents a leaf; frames buffered at the old parent are lost. */
   changeParent(leaf: number, parent: number): void {
     this.held.leave(leaf);
     this.parentOf[leaf] = parent;
@@ -196,7 +193,7 @@ export class Polling extends PassingListener {
     }
   }
 
-  /** @param isAlone whether the event does nothing else */
+  /** @param isAlone whether this is the event's only action */
   private ask(leaf: number, isAlone = false): void {
     const { kernel, queue, wake, air } = this.parts;
     if (air.mode[leaf] === MODE.down) return;
@@ -210,7 +207,7 @@ export class Polling extends PassingListener {
     wake(leaf);
   }
 
-  /** Plays a poll at once where nothing waits for its leaf, and nothing comes between. Returns whether it has. */
+  /** Completes an empty poll in one step if nothing can interfere. Returns whether it did. */
   private asksInVain(leaf: number): boolean {
     const { playAtOnce } = this.parts;
     if (playAtOnce === undefined || this.isAsking[leaf] === 1 || !this.held.hasNoneFor(leaf)) return false;
@@ -221,7 +218,6 @@ export class Polling extends PassingListener {
     return true;
   }
 
-  /** What became of a poll. */
   private asked(leaf: number, outcome: SendOutcome): void {
     this.isAsking[leaf] = 0;
     if (outcome === "lost" && this.search.isOn(leaf)) {
@@ -238,7 +234,6 @@ export class Polling extends PassingListener {
     if (this.isPromised[leaf] === 1) this.stayOn(leaf, FRAME_WAIT_US);
   }
 
-  /** Keeps a leaf's radio on for what may come. */
   private stayOn(leaf: number, durationUs: number): void {
     const { kernel, hold } = this.parts;
     hold(leaf, true);
@@ -246,7 +241,7 @@ export class Polling extends PassingListener {
     kernel.afterInto(this.waitStep, leaf, durationUs, leaf, this.waitKind);
   }
 
-  /** A leaf has got a frame that waited for it, and asks for the next, if any. Returns whether the frame is new. */
+  /** Polls for the next buffered frame, if any. Returns false for a duplicate. */
   private fetched(leaf: number): boolean {
     const { kernel, hold } = this.parts;
     this.isPromised[leaf] = 0;
@@ -265,7 +260,7 @@ export class Polling extends PassingListener {
     if (this.timeouts[leaf] > 0) this.ask(leaf);
   }
 
-  /** Plans the next poll, by what its leaf expects. @param atMostUs the longest time between two, µs */
+  /** @param atMostUs upper bound on the poll period */
   private planPoll(leaf: number, atMostUs = this.intervalUs[leaf]): void {
     const { kernel } = this.parts;
     const periodUs = this.search.isOn(leaf)
@@ -277,7 +272,7 @@ export class Polling extends PassingListener {
   }
 }
 
-/** As the standard sums them up: 2^BE unit periods while the exponent rises from macMinBE, then 2^macMaxBE − 1. */
+/** The standard's sum: 2^BE unit periods while the exponent rises from macMinBE, then 2^macMaxBE − 1. */
 function longestBackoffsUs(): number {
   let units = 0;
   for (let attempt = 0; attempt < phy.MAX_CSMA_BACKOFFS; attempt++) {

@@ -1,9 +1,8 @@
 /**
- * A frame and its acknowledgement, played at once where nothing can come between.
- *
- * Sleepy leaves ask so often, and mostly in vain, that this is most of what happens in a calm network. Where no event is due until the
- * exchange is over, each step of medium access is certain beforehand: the channel is free, nobody disturbs, and whether noise takes a frame is
- * a draw that can be made early. Reports, bookings and draws are the same as step by step (`mac.ts`), at the same instants.
+ * Fast path that simulates a frame and its ACK in one step.
+ * Empty polls dominate a lightly loaded network. If no other event is due before the exchange ends, the channel is clear, there is no
+ * interference, and the frame-error draws can be made early. Callbacks, energy and draws match the step-by-step MAC (`mac.ts`), at the same
+ * instants.
  */
 import type { Kernel } from "../../kernel/kernel.ts";
 import type { Air } from "../../net/air/air.ts";
@@ -17,12 +16,11 @@ import * as phy from "./standard.ts";
 
 const NO_PAYLOAD = new Uint8Array(0);
 const ACK_AIRTIME_US = phy.airtimeUs(phy.ACK_MPDU_BYTES);
-/** From the end of a frame to that of its acknowledgement. */
+/** From the end of a frame to the end of its ACK. */
 export const ACKNOWLEDGED_AFTER_US: number = phy.TURNAROUND_US + ACK_AIRTIME_US;
-/** What is on the air already is over by then, and with it whatever follows from it. */
+/** Any transmission in progress ends within this time. */
 const LONGEST_FRAME_US = phy.airtimeUs(phy.MAX_MPDU_BYTES);
 
-/** What such an exchange stands on. */
 export interface QuietExchangeParts {
   readonly kernel: Kernel;
   readonly air: Air;
@@ -31,7 +29,7 @@ export interface QuietExchangeParts {
   readonly listener: RadioListener;
   readonly account: AwakeAccount;
   readonly backoff: Backoff;
-  /** From when on each node may send again, µs. */
+  /** Per node: end of the interframe spacing. */
   readonly readyUs: Float64Array;
 }
 
@@ -43,8 +41,8 @@ export class QuietExchange {
   }
 
   /**
-   * A sleeping leaf sends a frame that its receiver acknowledges. Returns false, and does nothing, where that is not certain. To be the
-   * last thing that an event does but for what follows from the acknowledgement: the present is then when that has come.
+   * Simulates an acknowledged frame from a sleeping leaf, or returns false with no effect if success is not certain. Advances the clock to
+   * the end of the ACK, so the event may do nothing afterwards but handle the ACK.
    */
   play(leaf: number, to: number, frame: Uint8Array): boolean {
     const { kernel, backoff, readyUs } = this.parts;
@@ -97,7 +95,7 @@ export class QuietExchange {
     listener.radioState(leaf, "off");
   }
 
-  /** Whether both have nothing else to do. */
+  /** Whether both nodes are idle. */
   private isFree(leaf: number, to: number): boolean {
     const { air, queue, listening, listener } = this.parts;
     const isIdle = air.mode[leaf] === MODE.asleep && queue.size(leaf) === 0;
@@ -105,11 +103,11 @@ export class QuietExchange {
     return listener.isNearEnd?.(leaf) !== true && listener.isNearEnd?.(to) !== true;
   }
 
-  /** Whether a frame that begins in so long, µs, is acknowledged without anything else happening. */
+  /** Whether a frame starting in `afterUs` is acknowledged with no intervening event. */
   private isCertain(leaf: number, to: number, afterUs: number, mpduBytes: number): boolean {
     const { kernel, air } = this.parts;
     const acknowledgedUs = afterUs + phy.airtimeUs(mpduBytes) + phy.TURNAROUND_US;
-    // An assessment that ends later must not have begun either, nor may anything be on the air already.
+    // Also excludes overlapping CCAs and transmissions in progress.
     const quietUs = Math.max(acknowledgedUs + ACK_AIRTIME_US + phy.CCA_US, LONGEST_FRAME_US);
     return (
       kernel.isQuietFor(quietUs) &&

@@ -1,4 +1,4 @@
-/** Frames over an IEEE 802.15.4 radio: fits the radio network to the energy ledger and to what the network layer needs. */
+/** IEEE 802.15.4 link layer: adapts the radio network to the network layer and the energy ledger. */
 
 import type { Purpose } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
@@ -109,7 +109,7 @@ export class RadioCarrier extends AirCarrier<Ieee802154Spec> implements ChanceCa
     const { ledger, listener } = this.parts;
     listener.beforeLoadChange(node);
     ledger.book(node, ledgerStateOf(state), durationUs);
-    // Time that a sampling radio spent otherwise, it did not spend sampling.
+    // Subtract this time from the sampling state, to avoid counting it twice.
     if (ledger.radio(node) === STATE.sample) ledger.book(node, STATE.sample, -durationUs);
     listener.afterLoadChange(node);
   }
@@ -131,7 +131,10 @@ export class RadioCarrier extends AirCarrier<Ieee802154Spec> implements ChanceCa
   }
 }
 
-/** A list of its own only where leaves sleep. @throws RangeError where one has no parent */
+/**
+ * Fills in the parents of sleeping leaves; copies the list only if there are any.
+ * @throws RangeError if one has no parent
+ */
 function policiesOf(listening: readonly ListeningSpec[], routes: Routes): readonly ListeningPolicy[] {
   if (listening.every(isComplete)) return listening;
   return listening.map((policy, node) => policyOf(policy, node, routes));
@@ -141,7 +144,7 @@ function isComplete(policy: ListeningSpec): policy is Exclude<ListeningSpec, { r
   return policy.kind !== "sleepy-leaf" && policy.kind !== "csl";
 }
 
-/** @throws RangeError where a leaf that sleeps has no parent: the scenario is to be refused before */
+/** @throws RangeError for a leaf without a parent, which scenario validation should have rejected */
 function policyOf(policy: ListeningSpec, node: number, routes: Routes): ListeningPolicy {
   if (isComplete(policy)) return policy;
   const parent = routes.nextHopToGateway(node);
@@ -149,7 +152,7 @@ function policyOf(policy: ListeningSpec, node: number, routes: Routes): Listenin
   return { ...policy, parent };
 }
 
-/** Comparisons, since looking a name up in a table takes longer, and radios change their state at every frame. */
+/** Hot path: comparisons are faster than a table lookup by name. */
 function ledgerStateOf(state: RadioState): State {
   if (state === "listen") return STATE.listen;
   if (state === "transmit") return STATE.transmit;

@@ -1,8 +1,7 @@
 /**
- * A radio network of IEEE 802.15.4 nodes: the air, the medium access and the listening policies, wired together.
- *
- * It knows nothing of protocols or worlds: bytes go in with a token, and come out at receivers; what radios do and what
- * becomes of frames is told to a {@link RadioListener}. Nodes are numbered; draws are keyed by the nodes' own keys.
+ * An IEEE 802.15.4 network: wires together the channel, the MAC and the duty-cycling policies.
+ * It is independent of protocols and of `World`: frames go in with a token, and deliveries, outcomes and radio states go to a
+ * {@link RadioListener}. Nodes are indices, each with its own RNG keys.
  */
 
 import type { Keys } from "../../base/keys.ts";
@@ -26,36 +25,35 @@ import { MAX_FRAME_RETRIES, MAX_PAYLOAD_BYTES } from "./standard.ts";
 import { Strobing } from "./strobing.ts";
 import { Transmissions } from "./transmissions.ts";
 
-/** Keys of each node, one list a purpose: "frame-error", "mac-backoff", "listening-phase". */
+/** Per-node RNG keys for "frame-error", "mac-backoff" and "listening-phase". */
 export interface RadioKeys {
   readonly frameError: Keys;
   readonly backoff: Keys;
   readonly listeningPhase: Keys;
 }
 
-/** Everything that a radio network is made of. */
 export interface RadioNetworkOptions
   extends Pick<AirOptions, "rows" | "lockThresholdDb" | "ccaAboveNoiseDb" | "errorRule" | "isTaken"> {
   readonly kernel: Kernel;
   readonly keys: RadioKeys;
-  /** How each node listens. */
+  /** Each node's MAC mode. */
   readonly listening: readonly ListeningPolicy[];
   readonly listener: RadioListener;
   /** `csma-ca` by default; `aloha` sends at once. */
   readonly access: "csma-ca" | "aloha";
-  /** How often a frame is sent again for want of an acknowledgement; left out: as often as the standard's default. */
+  /** Retransmission limit. Default: the standard's. */
   readonly retries?: number | undefined;
-  /** Frames that a node may have waiting. */
+  /** Transmit queue capacity. */
   readonly queueFrames: number;
-  /** The same of each node, where gateways have more room; left out: `queueFrames`. */
+  /** Per-node capacity, for gateways with larger queues. Default: `queueFrames`. */
   readonly queueFramesOf?: Uint16Array | undefined;
-  /** By how much each node's clock runs fast, ppm; left out: not at all. Matters where checks follow their nodes. */
+  /** Positive if the clock runs fast. Default: 0. Used for steered phases. */
   readonly clockDriftPpm?: (node: number) => number;
-  /** The end of the run, µs; left out: unknown. Matters where leaves sample in windows. */
+  /** End of the run, if known. Used for CSL energy accounting. */
   readonly endUs?: number | undefined;
-  /** Whether frames are encrypted: those that leaves ask with become longer. */
+  /** Whether frames are encrypted, which lengthens polls. */
   readonly isSecured?: boolean | undefined;
-  /** Told of each sleepy leaf that stays awake for other parents. */
+  /** Called when a sleepy leaf stays awake to find a new parent. */
   readonly parentSought?: ((leaf: number) => void) | undefined;
 }
 
@@ -73,13 +71,13 @@ export class RadioNetwork implements AirListener {
   private readonly quiet: QuietExchange | undefined;
   private readonly account: AwakeAccount;
   private readonly listener: RadioListener;
-  /** To whom frames are delivered. */
+  /** Receives delivered frames. */
   private readonly above: RadioListener;
-  /** Receivers of a broadcast to be told of, and what became of it there. */
+  /** Scratch buffers: a broadcast's receivers and their outcomes. */
   private readonly told: Int32Array;
   private readonly toldOutcomes: Int32Array;
   private readonly kernel: Kernel;
-  /** Whether the end of what a node received may be the end of its being awake, or let its strobe go on. */
+  /** Per node: whether the end of a reception may put it to sleep or resume its strobe. */
   private readonly heedsRelease: Uint8Array;
 
   constructor(options: RadioNetworkOptions) {
@@ -127,27 +125,27 @@ export class RadioNetwork implements AirListener {
       access: options.access,
       retries: options.retries ?? MAX_FRAME_RETRIES,
     });
-    // Strobes and windows keep the channel, or nodes awake, for longer than an exchange.
+    // No fast path with LPL or CSL, which occupy the channel or keep nodes awake beyond one exchange.
     if (hasLeaves && !hasSamplers && !hasWindows && options.access === "csma-ca") {
       const { account, backoff, mac } = this;
       this.quiet = new QuietExchange({ ...common, listener, account, backoff, readyUs: mac.contention.agenda.readyUs });
     }
   }
 
-  /** Draws come from these keys from now on. When a node wakes up to listen was drawn as it was switched on, and stays. */
+  /** Replaces the RNG keys. Wake-up phases were drawn at start-up and are kept. */
   rekey({ frameError, backoff }: Omit<RadioKeys, "listeningPhase">): void {
     this.air.rekey(frameError);
     this.backoff.rekey(backoff);
   }
 
-  /** A buffer for the frame that is sent next: see {@link FrameQueue.buffer}. */
+  /** A buffer for the next frame: see {@link FrameQueue.buffer}. */
   buffer(bytes: number): Uint8Array {
     return this.queue.buffer(bytes);
   }
 
   /**
-   * Sends a frame of at most {@link MAX_PAYLOAD_BYTES} to one node, or to all in range (−1). What became of it is told
-   * with the token; where the queue is full, at once.
+   * Sends a frame of at most {@link MAX_PAYLOAD_BYTES} to one node, or broadcasts it (−1). The outcome is reported with the token,
+   * immediately if the queue is full.
    */
   send(node: number, to: number, frame: Uint8Array, token: number): void {
     if (frame.length > MAX_PAYLOAD_BYTES)
@@ -165,22 +163,22 @@ export class RadioNetwork implements AirListener {
     this.polling?.expectAnswer(node, isExpected);
   }
 
-  /** Who knows the parent of a leaf. */
+  /** The component that tracks a leaf's parent. */
   parentsOf(leaf: number): Polling | SampleWindows | undefined {
     return this.windows?.isLeaf(leaf) === true ? this.windows : this.polling;
   }
 
-  /** Time between two checks of radios that follow their nodes, µs of each node's clock; `undefined` where there are none. */
+  /** Check interval of steered nodes, in local time; `undefined` if there are none. */
   get checkIntervalUs(): number | undefined {
     return this.listening.checkIntervalUs;
   }
 
-  /** A node says in which rhythm it lives: see {@link Listening.keepRhythm}. */
+  /** Sets a steered node's check schedule: see {@link Listening.keepRhythm}. */
   keepRhythm(node: number, beatUs: number, guardUs: number | undefined): void {
     this.listening.keepRhythm(node, beatUs, guardUs, this.kernel.nowUs);
   }
 
-  /** The node is up: it listens as its policy says. */
+  /** Starts a node in its MAC mode. */
   powerUp(node: number): void {
     const rests = this.listening.rests(node);
     this.air.mode[node] = rests ? MODE.asleep : MODE.listening;
@@ -191,7 +189,7 @@ export class RadioNetwork implements AirListener {
     this.windows?.start(node);
   }
 
-  /** The node is down: what it sends is cut, what it has queued is forgotten. */
+  /** Aborts a node's transmission and empties its queue. */
   powerDown(node: number): void {
     this.polling?.stop(node);
     this.windows?.stop(node);
@@ -199,12 +197,12 @@ export class RadioNetwork implements AirListener {
     this.listener.radioState(node, "off");
   }
 
-  /** Time that a node's radio has been locked on frames, complete ones only, µs: the part of listening that is not idle. */
+  /** Non-idle listening time: spent locked on to complete frames. */
   lockedUs(node: number): number {
     return this.air.lockedUs(node);
   }
 
-  /** By how much the sample windows of a synchronised leaf were longer than the shortest, which is in its `sampling`, µs. */
+  /** A CSL leaf's total window time beyond the shortest window, which `sampling` already covers. */
   longerWindowsUs(node: number): number {
     return this.windows?.longerUs(node) ?? 0;
   }
@@ -226,7 +224,7 @@ export class RadioNetwork implements AirListener {
     }
   }
 
-  /** A broadcast makes nobody act but its receivers, each for itself: what became of it is told at once, then it is delivered. */
+  /** Broadcast receivers act independently, so all outcomes are reported in one batch before delivery. */
   private broadcastEnded(transmitter: number, frame: Uint8Array, finished: Finished, from: number, to: number): void {
     const { nodes, outcomes } = finished;
     const { above, told, toldOutcomes, heedsRelease } = this;
@@ -248,7 +246,7 @@ export class RadioNetwork implements AirListener {
     this.listener.outcomeAt(receiver, transmitter, outcome);
   }
 
-  /** The receiver's lock is over, whatever came of it. */
+  /** Called when a reception ends, whatever its outcome. */
   private released(receiver: number): void {
     this.strobing.gaps.released(receiver);
     this.mac.rest(receiver);

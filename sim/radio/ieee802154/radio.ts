@@ -1,4 +1,4 @@
-/** IEEE 802.15.4, as others know it. */
+/** The IEEE 802.15.4 radio model: its entry in the radio catalogue. */
 
 import { type DecisiveSetting, defineRadio, FEWER_FRAMES } from "../radio-model.ts";
 import { layer } from "./layer.ts";
@@ -37,7 +37,7 @@ const decisive: readonly DecisiveSetting[] = [
   },
 ];
 
-/** How leaves listen beside nodes that relay, as far as a file leaves that open. */
+/** Defaults the leaves' MAC mode to `sleepy-leaf`. */
 function sleeping(leaves: unknown): unknown {
   if (typeof leaves !== "object") return leaves ?? "sleepy-leaf";
   return { kind: "sleepy-leaf", ...leaves };

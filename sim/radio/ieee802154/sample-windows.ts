@@ -1,13 +1,9 @@
 /**
- * Synchronised leaves: they sleep, but for a window once a period in which their parents may send them a frame (coordinated
- * sampled listening, see `csl.ts`).
- *
- * A window in which nothing comes has no event. The shortest window is in what the radio draws on average as it samples; by
- * how much the windows were longer, since clocks drift, is booked when leaf and parent are in step again: after each frame
- * from one to the other. A leaf that has sent nothing for long polls its parent to that end.
- *
- * A frame that leaves others waiting says so (its frame-pending bit), and the leaf polls for the next at once, as
- * OpenThread's does (data_poll_sender.cpp, `ProcessRxFrame`). No one but its parent knows when a leaf listens.
+ * Coordinated sampled listening (CSL, timing in `csl.ts`): a leaf sleeps except for one window per period, in which its parent may send.
+ * Empty windows have no events. The mean sampling current covers the shortest window; widening due to clock drift is charged whenever a
+ * frame resynchronises leaf and parent. An idle leaf polls to resynchronise.
+ * If the frame-pending bit is set, the leaf polls for the next frame at once, as in OpenThread (data_poll_sender.cpp, `ProcessRxFrame`).
+ * Only the parent has a leaf's schedule.
  */
 
 import type { SendOutcome } from "../../host.ts";
@@ -22,36 +18,35 @@ import { FRAME_WAIT_US, type LeafParts } from "./polling.ts";
 import * as phy from "./standard.ts";
 import { WindowWidths } from "./window-widths.ts";
 
-/** No token of a sender's own, nor of `polling.ts`. */
+/** Distinct from sender tokens and from that of `polling.ts`. */
 const POLL_TOKEN = -2;
 const NOBODY = -1;
-/** No window has been opened for a frame. */
+/** No window is open. */
 const SHUT = -1;
-/** From the parent's look at the channel to the first bit that the leaf may hear, with the turn-round between them. */
+/** From the start of the parent's CCA to the first bit on the air. */
 const LOOK_US = phy.CCA_US + phy.TURNAROUND_US;
-/** From that look's end to the frame's header, by which windows are counted. */
+/** From the end of the CCA to the frame header, the reference point of a window. */
 const UNTIL_HEADER_US = phy.TURNAROUND_US + phy.PHY_OVERHEAD_BYTES * phy.BYTE_US;
 
 type Leaf = Extract<ListeningPolicy, { readonly kind: "csl" }>;
 
-/** What the windows stand on. */
 export interface SampleWindowsParts extends LeafParts {
-  /** The end of the run, µs: what windows took until then is booked. Left out: only up to the last contact. */
+  /** End of the run, up to which windows are charged. Default: up to the last contact. */
   readonly endUs?: number | undefined;
 }
 
 export class SampleWindows extends PassingListener {
   private readonly parts: SampleWindowsParts;
   private readonly request: Uint8Array;
-  /** Each synchronised leaf's parent; {@link NOBODY} for other nodes. */
+  /** Each CSL leaf's parent; {@link NOBODY} for other nodes. */
   private readonly parentOf: Int32Array;
-  /** Whether a leaf has polled and stays on for what its parent has. */
+  /** Per leaf: whether it has polled and stays on for a pending frame. */
   private readonly isAwake: Uint8Array;
   private readonly search: ParentSearch;
   private readonly widths: WindowWidths;
-  /** When each leaf's parent heard from it, µs. */
+  /** Per leaf: when its parent last received a frame from it. */
   private readonly heardUs: Float64Array;
-  /** When a leaf was woken in its window for a frame, µs, and how much of the window was left. */
+  /** Per leaf: when its window was opened for a frame, and the time then remaining. */
   private readonly openedUs: Float64Array;
   private readonly leftUs: Float64Array;
   private readonly pollStep: Float64Array;
@@ -83,7 +78,7 @@ export class SampleWindows extends PassingListener {
       if (this.parentOf[leaf] !== NOBODY) kernel.schedule(endUs - 1, leaf, settleKind);
   }
 
-  /** A leaf comes up, in step with its parent. */
+  /** Starts a leaf, synchronised with its parent. */
   start(node: number): void {
     if (this.parentOf[node] === NOBODY) return;
     const { nowUs } = this.parts.kernel;
@@ -92,7 +87,7 @@ export class SampleWindows extends PassingListener {
     this.planPoll(node, this.silenceUs(node));
   }
 
-  /** A node goes down. */
+  /** Clears a node's state at power-down. */
   stop(node: number): void {
     const { kernel } = this.parts;
     kernel.cancelIn(this.pollStep, node);
@@ -102,14 +97,14 @@ export class SampleWindows extends PassingListener {
     this.openedUs[node] = SHUT;
   }
 
-  /** A leaf stays awake for other parents. */
+  /** Keeps a leaf awake for one attach attempt. */
   seekParent(leaf: number): void {
     this.parts.hold(leaf, true);
     this.planShut(leaf, ATTEMPT_US);
     this.parts.parentSought?.(leaf);
   }
 
-  /** A leaf has another parent, and is in step with it. */
+  /** Re-parents a leaf and synchronises it with the new parent. */
   changeParent(leaf: number, parent: number): void {
     this.shut(leaf);
     this.widths.settle(leaf);
@@ -118,23 +113,23 @@ export class SampleWindows extends PassingListener {
     if (this.parts.air.mode[leaf] !== MODE.down) this.start(leaf);
   }
 
-  /** Whether an addressee is a synchronised leaf. */
+  /** Whether the destination is a CSL leaf. */
   isLeaf(to: number): boolean {
     return to >= 0 && this.parentOf[to] !== NOBODY;
   }
 
-  /** Whether a frame has to wait until its addressee listens, and its sender knows when that is. */
+  /** Whether a frame from a parent must wait for its leaf's window. */
   isFor(node: number, to: number): boolean {
     return to >= 0 && this.parentOf[to] === node && this.isAwake[to] === 0;
   }
 
-  /** In how long, µs, though not before `afterUs`, a parent looks at the channel to meet a leaf's next window. */
+  /** Delay, at least `afterUs`, until the CCA for the leaf's next window. */
   untilLookUs(leaf: number, afterUs: number): number {
     const { kernel, listening } = this.parts;
     return listening.nextWindowUs(leaf, kernel.nowUs + afterUs + LOOK_US) - LOOK_US - kernel.nowUs;
   }
 
-  /** A parent has found the channel free and will send now: the leaf is in its window, and stays to its end. */
+  /** Opens the leaf's window after the parent's successful CCA; the leaf listens until it ends. */
   open(leaf: number): void {
     const { kernel, air, hold, listener } = this.parts;
     if (air.mode[leaf] === MODE.down) return;
@@ -149,7 +144,7 @@ export class SampleWindows extends PassingListener {
     this.planShut(leaf, leftUs);
   }
 
-  /** By how much a node's windows were longer than the shortest so far, all together, µs. */
+  /** A node's total window time beyond the shortest window. */
   longerUs(node: number): number {
     return this.widths.widenedUs[node];
   }
@@ -173,20 +168,19 @@ export class SampleWindows extends PassingListener {
     }
   }
 
-  /** A parent has heard from its leaf, and acknowledges it: both know when the next window is. */
+  /** The frame and its ACK resynchronise both nodes. */
   private heard(leaf: number): void {
     this.widths.settle(leaf);
     this.heardUs[leaf] = this.parts.kernel.nowUs;
   }
 
-  /** A leaf has got a frame from its parent, and acknowledges it. */
   private reached(leaf: number, parent: number): void {
     this.shut(leaf);
     this.widths.settle(leaf);
     if (this.parts.queue.holdsFor(parent, leaf, 2)) this.ask(leaf);
   }
 
-  /** The leaf has been silent for so long that its parent would soon give it up. */
+  /** Sends a keep-alive poll before the parent's timeout. */
   private poll(leaf: number): void {
     const dueUs = this.heardUs[leaf] + this.silenceUs(leaf) - this.parts.kernel.nowUs;
     if (dueUs > 0 && !this.search.isOn(leaf)) this.planPoll(leaf, dueUs);
@@ -200,7 +194,7 @@ export class SampleWindows extends PassingListener {
     return isQueued;
   }
 
-  /** A leaf asks its parent: what waits for it goes out without waiting for a window. */
+  /** Sends buffered frames without waiting for a window. */
   private answer(parent: number, leaf: number): void {
     const { queue, wake } = this.parts;
     if (!queue.holdsFor(parent, leaf, 1)) return;
@@ -221,7 +215,7 @@ export class SampleWindows extends PassingListener {
     this.planShut(leaf, FRAME_WAIT_US);
   }
 
-  /** Plans the next poll, after a frame to the parent. */
+  /** Called after each frame to the parent. */
   private planNext(leaf: number, outcome: SendOutcome): void {
     const usualUs = outcome === "acknowledged" ? this.silenceUs(leaf) : csl.POLL_AGAIN_US;
     this.parts.kernel.cancelIn(this.pollStep, leaf);
@@ -238,7 +232,7 @@ export class SampleWindows extends PassingListener {
     kernel.afterInto(this.shutStep, leaf, afterUs, leaf, this.shutKind);
   }
 
-  /** What a leaf stayed on for has come, or has not come in time. */
+  /** Called when the expected frame has arrived or timed out. */
   private shut(leaf: number): void {
     const { kernel, hold } = this.parts;
     kernel.cancelIn(this.shutStep, leaf);
@@ -251,7 +245,7 @@ export class SampleWindows extends PassingListener {
     hold(leaf, false);
   }
 
-  /** For how long a leaf may send nothing. */
+  /** Longest time that a leaf may go without sending. */
   private silenceUs(leaf: number): number {
     return this.policyOf(leaf).timeoutUs - csl.POLL_AGAIN_US;
   }

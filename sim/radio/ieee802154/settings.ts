@@ -1,10 +1,10 @@
-/** The settings of IEEE 802.15.4 radios. */
+/** Scenario settings of IEEE 802.15.4 radios. */
 import { describe, setting, type VariantCatalogue } from "../../base/parameters.ts";
 import { LONGEST_PERIOD_US } from "./csl.ts";
 import { layer } from "./layer.ts";
 import { CCA_ABOVE_SENSITIVITY_DB } from "./standard.ts";
 
-/** The ways to listen. The parent of a leaf that sleeps is its next hop to the gateway. */
+/** MAC modes. A sleeping leaf's parent is its next hop to the gateway. */
 const policies = {
   "always-on": { summary: "the receiver is on whenever the node does not transmit", parameters: {} },
   lpl: {
@@ -91,7 +91,7 @@ const policies = {
   },
 } as const satisfies VariantCatalogue;
 
-/** How nodes listen; gateways are always on. */
+/** The nodes' MAC mode; gateways are always on. */
 export const listening = setting({
   type: "variant",
   doc: "MAC mode (duty cycling); gateways and mains-powered nodes (nodes.mains) always listen",
@@ -100,7 +100,7 @@ export const listening = setting({
   catalogue: policies,
 });
 
-/** How nodes listen that relay for no one. */
+/** MAC mode of nodes that do not relay. */
 export const leaves = setting({
   type: "variant",
   doc: "MAC mode of leaves, which do not relay; left out: as all nodes or, where relays are mains-powered (nodes.mains), as sleepy-leaf",
@@ -108,7 +108,7 @@ export const leaves = setting({
   catalogue: policies,
 });
 
-/** The radio of a scenario. */
+/** Scenario settings under `radio`. */
 export const parameters = describe({
   txPower: {
     type: "quantity",

@@ -1,13 +1,9 @@
-/**
- * IEEE 802.15.4 in the 2.4 GHz band (O-QPSK): how long frames last, what they carry besides the payload, and the timing
- * constants of the medium access. Clause numbers are those of IEEE Std 802.15.4-2006; times are µs.
- */
+/** Frame sizes, airtimes and MAC timing constants of IEEE 802.15.4 at 2.4 GHz (O-QPSK). Clause numbers refer to IEEE Std 802.15.4-2006. */
 
 /** One symbol: 62.5 ksymbol/s (6.5.3.1). */
 export const SYMBOL_US = 16;
 /** One byte is two symbols of four bits each (6.5.2.2): 250 kbit/s. */
 export const BYTE_US = 32;
-/** One bit: 4 µs. */
 export const BIT_US = 4;
 /** Synchronisation header (preamble 4, delimiter 1) and PHY header (length, 1), bytes (6.3, table 19). */
 export const PHY_OVERHEAD_BYTES = 6;
@@ -21,7 +17,6 @@ export const MAX_MPDU_BYTES = 127;
 export const MAC_HEADER_BYTES = 9;
 /** Frame check sequence, bytes (7.2.1.9). */
 export const FCS_BYTES = 2;
-/** MAC header and frame check sequence together, bytes. */
 export const MAC_OVERHEAD_BYTES = MAC_HEADER_BYTES + FCS_BYTES;
 /** The longest payload of a data frame, bytes. */
 export const MAX_PAYLOAD_BYTES = MAX_MPDU_BYTES - MAC_OVERHEAD_BYTES;
@@ -40,9 +35,9 @@ export const CCA_ABOVE_SENSITIVITY_DB = 10;
 export const MIN_BACKOFF_EXPONENT = 3;
 /** macMaxBE: the largest backoff exponent (7.4.2, table 86). */
 export const MAX_BACKOFF_EXPONENT = 5;
-/** macMaxCSMABackoffs: further attempts at the channel after the first, before the access fails (7.4.2, table 86). */
+/** macMaxCSMABackoffs: back-offs after the first before a channel access failure (7.4.2, table 86). */
 export const MAX_CSMA_BACKOFFS = 4;
-/** macMaxFrameRetries: transmissions after the first, for want of an acknowledgement (7.4.2, table 86). */
+/** macMaxFrameRetries: retransmissions of an unacknowledged frame (7.4.2, table 86). */
 export const MAX_FRAME_RETRIES = 3;
 /** aMaxSIFSFrameSize: the longest MPDU after which the short inter-frame spacing suffices, bytes (7.4.1, table 85). */
 export const MAX_SIFS_MPDU_BYTES = 18;
@@ -55,7 +50,7 @@ export const LONG_INTERFRAME_US = 40 * SYMBOL_US;
  * = 54 symbols (7.4.2, table 86).
  */
 export const ACK_WAIT_US = 54 * SYMBOL_US;
-/** The command identifier of a data request, all that is in it (7.3.4). */
+/** Command identifier of a data request, which is its whole payload (7.3.4). */
 export const DATA_REQUEST_COMMAND = 4;
 
 /** Time on air of a frame with this many bytes of MPDU (MAC header, payload and check sequence), µs. */
@@ -68,7 +63,7 @@ export function bitsOnAir(mpduBytes: number): number {
   return (PHY_OVERHEAD_BYTES + mpduBytes) * 8;
 }
 
-/** The silence that follows a frame with this many bytes of MPDU before its sender's next one, µs. */
+/** Interframe spacing (SIFS or LIFS) after a frame of this MPDU length. */
 export function interframeUs(mpduBytes: number): number {
   return mpduBytes <= MAX_SIFS_MPDU_BYTES ? SHORT_INTERFRAME_US : LONG_INTERFRAME_US;
 }

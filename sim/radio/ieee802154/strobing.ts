@@ -1,11 +1,9 @@
 /**
- * Strobes: how sleeping receivers are reached.
- *
- * A strobe is *one* transmission on the air, with the length and spacing of its copies. While it lasts it disturbs others and
- * occupies the channel throughout. (The gaps of 0.4 ms are shorter than any frame and than the pause between a check's two
- * assessments, so no frame escapes a copy and no check fails to see the strobe.) For each receiver the copy that it will
- * catch, the first to begin after its wake has noticed the strobe, follows by arithmetic; only that copy has events.
- * Whoever wakes to a strobe meant for another is booked the time until it has read one copy, without an event.
+ * LPL strobes: repeating a frame until a sleeping receiver wakes up.
+ * A strobe is modelled as *one* transmission that occupies the channel and interferes throughout. (Its 0.4 ms gaps are shorter than any
+ * frame and than the pause between a check's two CCAs, so every frame overlaps a copy and every check detects the strobe.) The copy that
+ * each receiver catches, the first to start after its check, is computed, and only that copy has events. Overhearing nodes are charged the
+ * time to read one copy, without an event.
  */
 
 import type { Kernel } from "../../kernel/kernel.ts";
@@ -23,25 +21,23 @@ import { NO_EDGE, Trains } from "./trains.ts";
 import { UNKNOWN, WakeKnowledge } from "./wake-knowledge.ts";
 
 /**
- * An event of a receiver names the transmitter, and in one word the receiver's place in its row, which are up to 2^20, and
- * the last bits of its strobe's ordinal: a row is then found without a search. (What is planned for a strobe is over when
- * the strobe would have been, long before the same node has strobed 4,096 times more.)
+ * A receiver's event packs its index in the transmitter's row (up to 2^20) and the low bits of the strobe's serial number into one word,
+ * which avoids a search. All events of a strobe fire long before the serial wraps at 4,096.
  */
 const SERIAL_BITS = 12;
 const SERIAL_MASK = (1 << SERIAL_BITS) - 1;
 /** From the end of a sender's backoff to its first copy. */
 const PREPARATION_US = lpl.SENDER_CHECK_US + phy.TURNAROUND_US;
 
-/** What strobing stands on. */
 export interface StrobingParts {
   readonly kernel: Kernel;
   readonly air: Air;
   readonly listening: Listening;
   readonly listener: RadioListener;
   readonly account: AwakeAccount;
-  /** Puts a duty-cycled radio back to sleep, unless it has something to do. */
+  /** Puts a duty-cycled radio back to sleep if it is idle. */
   rest(node: number): void;
-  /** Whether a resting radio is kept on for a frame that it expects. */
+  /** Whether a duty-cycled radio is kept on for an expected frame. */
   isHeld(node: number): boolean;
 }
 
@@ -69,7 +65,7 @@ export class Strobing {
     return this.parts.listening.hasSamplers && this.intervalUs(node, to) > 0;
   }
 
-  /** The longest wake interval among those whom a frame has to wake, µs; 0 where there are none. */
+  /** The longest wake interval among the frame's receivers; 0 if none sleeps. */
   intervalUs(node: number, to: number): number {
     return this.knowledge.intervalUs(node, to);
   }
@@ -79,8 +75,8 @@ export class Strobing {
   }
 
   /**
-   * In how long to begin looking at the channel: after so long, or in time for the receivers' next known wake after that.
-   * (Delays are small integers; a time that is passed is a double, and allocated.)
+   * Delay until the CCA: `afterUs`, or in time for the next known wake-up after that. Uses delays because, unlike absolute times, they are
+   * small integers and need no allocation.
    */
   contentionDelayUs(node: number, to: number, afterUs: number): number {
     const uncertaintyUs = this.knowledge.uncertaintyUs(node, to, afterUs);
@@ -89,7 +85,7 @@ export class Strobing {
     return this.knowledge.untilWakeUs(node, to, afterUs + advanceUs) - advanceUs;
   }
 
-  /** Puts a strobe on the air and plans who catches which copy. Returns how long it lasts at most, µs. */
+  /** Starts a strobe and schedules each receiver's copy. Returns its maximum duration. */
   begin(node: number, to: number, mpduBytes: number): number {
     const { air } = this.parts;
     const { rows } = air;
@@ -105,7 +101,7 @@ export class Strobing {
     return lastsUs;
   }
 
-  /** The strobe on the air, if any, is over: books its gaps, and what it cost those whom it woke for nothing. */
+  /** Ends the current strobe, if any, and charges the energy of its gaps and of overhearing. */
   finishTrain(node: number): void {
     const { trains } = this;
     if (!trains.isActive(node)) return;
@@ -117,32 +113,32 @@ export class Strobing {
     const copies = trains.copiesSent(node, lastedUs) + (cutUs > 0 ? 1 : 0);
     const sentUs = copies * copyUs - (cutUs > 0 ? copyUs - cutUs : 0);
     const gapsUs = lastedUs - sentUs;
-    // Taken back first, so that no battery draws the gaps twice, if only for a moment.
+    // Refund first, so that the battery is never charged twice for the gaps.
     listener.book(node, "transmit", -gapsUs);
-    // Between the copies of a broadcast a resting radio is off: there is no acknowledgement to listen for.
+    // A broadcast expects no ACK, so a duty-cycled radio is off between copies.
     if (air.destination[node] !== TO_ALL || !listening.rests(node)) listener.book(node, "listen", gapsUs);
     else if (listening.samples(node)) listener.book(node, "sampling", gapsUs);
     listener.copiesOnAir?.(node, lastedUs, Math.max(0, copies - 1), Math.max(0, sentUs - copyUs));
     if (air.destination[node] !== TO_ALL) this.bookOverhearing(node);
   }
 
-  /** The node is down: its strobe is cut. */
+  /** Aborts the strobe of a node that has gone down. */
   stop(node: number): void {
     this.finishTrain(node);
     this.trains.cut(node);
   }
 
-  /** The addressee has acknowledged: where it had to be woken, the sender now knows when it wakes. */
+  /** Records an ACK, which reveals a sleeping destination's phase. */
   learn(node: number, to: number): void {
     if (this.isNeeded(node, to)) this.knowledge.learn(node, to);
   }
 
-  /** The addressee has not acknowledged. */
+  /** Records a missing ACK. */
   miss(node: number, to: number): void {
     if (this.isNeeded(node, to)) this.knowledge.miss(node, to);
   }
 
-  /** An addressee has sent its acknowledgement and rests: if the strobe goes on, it may wake to it again. */
+  /** The destination sleeps again after its ACK; if the strobe continues, it may catch another copy. */
   rested(node: number, transmitter: number): void {
     const { trains } = this;
     const { air } = this.parts;
@@ -152,9 +148,7 @@ export class Strobing {
     if (trains.holdsCopy(transmitter, afterUs)) this.planAfter(afterUs, node, transmitter, edge);
   }
 
-  /**
-   * A receiver has not got a copy whole. Returns whether it stays for the next one, so that nothing is lost yet.
-   */
+  /** After a corrupted copy: returns whether the receiver stays on for the next one. */
   staysFor(node: number, transmitter: number, outcome: FrameOutcome): boolean {
     if (!this.trains.isActive(transmitter) || outcome === "sender-died") return false;
     if (!this.trains.holdsCopy(transmitter, lpl.COPY_GAP_US) || !this.isPatient(node, lpl.COPY_GAP_US)) return false;
@@ -166,13 +160,13 @@ export class Strobing {
     const wholeUs = this.intervalUs(node, to) + lpl.STROBE_EXTRA_US;
     const uncertaintyUs = this.knowledge.uncertaintyUs(node, to, 0);
     if (uncertaintyUs === UNKNOWN) return wholeUs;
-    // From before the expected wake to after it, and on until the last to wake has met a whole copy.
+    // Cover the wake-up's uncertainty on both sides, plus one whole copy for the last receiver.
     const leadUs = this.knowledge.leadUs(node, to, uncertaintyUs);
     const spanUs = leadUs + uncertaintyUs + lpl.CHECK_US + 2 * copyUs + lpl.COPY_GAP_US;
     return to === TO_ALL ? spanUs : Math.min(wholeUs, Math.max(lpl.LOCKED_STROBE_US, spanUs));
   }
 
-  /** Plans the copy that a receiver will catch, from the present on; what it cannot catch it has missed. */
+  /** Schedules the copy that a receiver will catch, or reports a miss. */
   private plan(transmitter: number, edge: number): void {
     const { air } = this.parts;
     const node = air.rows.receiver[edge];
@@ -183,8 +177,8 @@ export class Strobing {
   }
 
   /**
-   * In how long, µs, the first copy of a strobe begins that a receiver is awake for that wakes `afterUs` from now at the
-   * earliest, or `Infinity` for one that only sleeps or whose check does not see the strobe.
+   * Delay until the first copy that a receiver can catch if it wakes no earlier than `afterUs` from now. `Infinity` if it makes no checks
+   * or cannot detect the strobe.
    */
   private untilCaughtUs(transmitter: number, edge: number, afterUs: number): number {
     const { air, listening, kernel } = this.parts;
@@ -196,7 +190,7 @@ export class Strobing {
     let noticedUs = fromUs;
     if (listening.isSampler(node) && !this.parts.isHeld(node)) {
       if (!this.knowledge.canWake(edge)) return Number.POSITIVE_INFINITY;
-      // The second assessment of a check sees a strobe that began after the first.
+      // A check's second CCA detects a strobe that began after the first.
       const wakeUs = listening.nextWakeUs(node, fromUs - lpl.CHECK_US + lpl.ASSESSMENT_US);
       const intoPeriodUs = (wakeUs - startUs) % periodUs;
       const isFirstInGap = wakeUs < startUs || (intoPeriodUs >= copyUs && intoPeriodUs + lpl.ASSESSMENT_US <= periodUs);
@@ -205,7 +199,7 @@ export class Strobing {
     return startUs + Math.ceil((noticedUs - startUs) / periodUs) * periodUs - kernel.nowUs;
   }
 
-  /** A copy begins that was planned for a receiver: wakes it, and lets it lock. */
+  /** Wakes a receiver at the start of its scheduled copy and tries to lock on. */
   private catchCopy(node: number, transmitter: number, copy: number): void {
     const { trains } = this;
     const { air, kernel, listener, account } = this.parts;
@@ -236,7 +230,6 @@ export class Strobing {
     if (this.isOfStrobe(transmitter, copy) && air.lockOf(node) === transmitter) air.endCopy(node);
   }
 
-  /** Plans a copy of the strobe on the air for one of its receivers. */
   private planAfter(delayUs: number, node: number, transmitter: number, edge: number): void {
     const { kernel, air } = this.parts;
     const place = edge - air.rows.start[transmitter];
@@ -244,17 +237,15 @@ export class Strobing {
     kernel.after(delayUs, node, this.catchKind, transmitter, copy);
   }
 
-  /** Whether a copy is of the strobe that its transmitter began last. */
   private isOfStrobe(transmitter: number, copy: number): boolean {
     return ((this.trains.serial(transmitter) ^ copy) & SERIAL_MASK) === 0;
   }
 
-  /** How long before a time, so many µs from now, a sampling node woke last. */
+  /** Time since an LPL node's last wake-up, as of `afterUs` from now. */
   private sinceWakeUs(node: number, afterUs: number): number {
     return this.parts.listening.sinceWakeUs(node, this.parts.kernel.nowUs + afterUs);
   }
 
-  /** Whether a receiver that is awake still listens after so long, µs. */
   private isPatient(node: number, afterUs: number): boolean {
     return !this.parts.listening.isSampler(node) || this.sinceWakeUs(node, afterUs) <= lpl.LISTEN_AFTER_WAKE_US;
   }
@@ -266,7 +257,7 @@ export class Strobing {
     if (isAddressed || isInReach) listener.outcomeAt(node, transmitter, outcome);
   }
 
-  /** Sleeping neighbours that woke to a strobe for another stay until they have read one copy and its address. */
+  /** Charges neighbours that woke for another node's strobe with the time to read one copy. */
   private bookOverhearing(transmitter: number): void {
     const { air, listening, account, kernel } = this.parts;
     const { rows } = air;

@@ -1,7 +1,6 @@
 /**
- * Frames on the air, played to their end at once where nothing else is due until then.
- *
- * In calm networks that is so for most. A frame for one node that nothing disturbs need not be followed at each receiver either.
+ * Starts transmissions, and fast-forwards to their end if no other event is due first, as is usual under light load. An undisturbed unicast
+ * frame is then not tracked at each receiver.
  */
 import type { Kernel } from "../../kernel/kernel.ts";
 import type { Air } from "../../net/air/air.ts";
@@ -11,7 +10,7 @@ import * as phy from "./standard.ts";
 export class Transmissions {
   private readonly kernel: Kernel;
   private readonly air: Air;
-  /** Whether radios listen, or do not, whatever is on the air. Where they wake to it, the next event is mostly too near to ask for. */
+  /** False with LPL or CSL, where the next event is usually too close. */
   private readonly isSteady: boolean;
 
   constructor(kernel: Kernel, air: Air, isSteady: boolean) {
@@ -26,13 +25,13 @@ export class Transmissions {
   }
 
   /**
-   * Begins a transmission, as the last thing that an event does. Returns whether it is over: the present is then when it ends, and
-   * {@link Air.end} is due. (Otherwise its end is to be planned.)
+   * Starts a transmission; must be the event's last action. Returns true if the clock was advanced to its end, so that {@link Air.end} is
+   * due; otherwise the caller schedules the end.
    */
   begin(node: number, mpduBytes: number, to: number): boolean {
     const { kernel, air } = this;
     const airtimeUs = phy.airtimeUs(mpduBytes);
-    // An assessment that ends just after the frame meets it.
+    // A CCA that ends just after the frame still overlaps it.
     const isQuiet = this.isSteady && kernel.isQuietFor(airtimeUs + phy.CCA_US);
     const isUndisturbed = isQuiet && to !== TO_ALL && air.beginUndisturbed(node, mpduBytes, to);
     if (!isUndisturbed) air.begin(node, mpduBytes, to);

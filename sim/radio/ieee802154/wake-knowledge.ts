@@ -1,13 +1,10 @@
 /**
- * When a sender expects its receivers to wake, and for how long it has to strobe.
- *
- * An acknowledgement tells the phase of the neighbour's wakes. That knowledge ages: both clocks may have drifted by their
- * tolerance θ, so after L a wake lies anywhere within ±2 θ L of where it was (A. El-Hoiydi, J.-D. Decotignie, WiseMAC, ISCC
- * 2004: a preamble of min(4 θ L, T_W)). A sender begins a guard before the expected wake, as ContikiMAC does, or earlier
- * where the drift asks for it. Clocks are taken at their tolerance, as a sender has to; the wakes themselves come at their
- * nominal times. Where phases are locked the spread is what the
- * settings say: keeping it is the work of a synchronisation protocol, whose cost is not booked. Where checks follow their
- * nodes, a sender knows what its own protocol has promised it: that the neighbours check within a guard of its own beat.
+ * Predicts when LPL receivers wake up, and so when and for how long a sender strobes.
+ * An ACK reveals the neighbour's phase. With clock tolerance θ, after a time L the wake-up lies within ±2 θ L of the prediction (A.
+ * El-Hoiydi, J.-D. Decotignie, WiseMAC, ISCC 2004: a preamble of min(4 θ L, T_W)). A sender starts one guard time early, as in ContikiMAC,
+ * or earlier if drift requires it. Senders assume worst-case drift, while wake-ups occur at their nominal times.
+ * With locked phases the spread comes from the settings, and synchronisation costs nothing. With steered phases a sender relies on the
+ * guard time that its protocol declares.
  */
 
 import { TO_ALL } from "../../net/air/air-contract.ts";
@@ -17,18 +14,18 @@ import { Contacts } from "./contacts.ts";
 import type { Listening } from "./listening.ts";
 import { MIN_BACKOFF_EXPONENT, UNIT_BACKOFF_US } from "./standard.ts";
 
-/** The sender cannot tell when to strobe: it strobes a whole interval. */
+/** The phase is unknown, so the sender strobes for a whole interval. */
 export const UNKNOWN = -1;
-/** The longest backoff of a first attempt, which is within what a sender begins early. */
+/** Longest back-off of a first attempt, which the sender's lead includes. */
 export const LONGEST_BACKOFF_US: number = ((1 << MIN_BACKOFF_EXPONENT) - 1) * UNIT_BACKOFF_US;
 const MILLION = 1_000_000;
 
-/** The sampling receivers that a transmitter can wake. */
+/** Summary of the LPL receivers that a transmitter can wake. */
 interface Audience {
-  /** The longest interval between two checks, and guard, µs; 0 where there is nobody. */
+  /** Their longest check interval and guard time; 0 if there are none. */
   readonly intervalUs: number;
   readonly guardUs: number;
-  /** Whether the phases of all are locked, or steered. */
+  /** Whether all their phases are locked, or all steered. */
   readonly isLocked: boolean;
   readonly isSteered: boolean;
 }
@@ -40,14 +37,14 @@ export class WakeKnowledge {
   private readonly rows: RadioRows;
   private readonly listening: Listening;
   private readonly ccaUnits: number;
-  /** By transmitter: which of the audiences it has. They are few: there are as many as there are mixtures of policies. */
+  /** Per transmitter: index into the few distinct neighbourhoods, one per mix of policies. */
   private readonly audienceOf: Int32Array;
   private readonly audiences: Audience[] = [];
   private readonly contacts: Contacts;
-  /** Links over which no acknowledgement came when it was expected by what the sender's protocol had promised. */
+  /** Links that missed an ACK within the declared guard time. */
   private readonly distrusted = new Set<number>();
 
-  /** @param ccaUnits the power from which a check finds the channel busy */
+  /** @param ccaUnits the CCA threshold */
   constructor(clock: { readonly nowUs: number }, rows: RadioRows, listening: Listening, ccaUnits: number) {
     this.clock = clock;
     this.rows = rows;
@@ -57,18 +54,18 @@ export class WakeKnowledge {
     this.audienceOf = this.survey();
   }
 
-  /** Whether a receiver's check can see a signal over this link. */
+  /** Whether a check can detect a signal on this link. */
   canWake(edge: number): boolean {
     return this.rows.power[edge] >= this.ccaUnits;
   }
 
-  /** The wake interval, µs, that a frame has to be strobed for to reach its addressee(s); 0 where nobody has to be woken. */
+  /** The wake interval that a strobe must cover; 0 if no receiver sleeps. */
   intervalUs(node: number, to: number): number {
     if (to === TO_ALL) return this.audience(node).intervalUs;
     return to === node ? 0 : this.listening.intervalOf(to);
   }
 
-  /** In how long, µs, the addressee(s) are expected to wake, `afterUs` at least, where there is an uncertainty to that. */
+  /** Delay, at least `afterUs`, until the expected wake-up. Requires a known uncertainty. */
   untilWakeUs(node: number, to: number, afterUs: number): number {
     const { nowUs } = this.clock;
     const fromUs = nowUs + afterUs;
@@ -78,7 +75,7 @@ export class WakeKnowledge {
     return Math.ceil(fromUs / intervalUs) * intervalUs - nowUs;
   }
 
-  /** How long before the wake expected in so long a sender begins, µs. Only where there is an uncertainty to that. */
+  /** How long before the expected wake-up the sender starts. Requires a known uncertainty. */
   leadUs(node: number, to: number, uncertaintyUs: number): number {
     const policy = to === TO_ALL ? undefined : this.listening.policies[to];
     if (policy?.kind !== "lpl" || policy.phase === "locked" || this.promiseUs(node, to) !== undefined)
@@ -86,7 +83,7 @@ export class WakeKnowledge {
     return Math.max(policy.guardUs, uncertaintyUs + LONGEST_BACKOFF_US);
   }
 
-  /** How long before and after the wake expected in so long the addressee(s) may wake, µs, or {@link UNKNOWN}. */
+  /** Uncertainty, on each side, of the wake-up expected in `afterUs`, or {@link UNKNOWN}. */
   uncertaintyUs(node: number, to: number, afterUs: number): number {
     const promiseUs = this.promiseUs(node, to);
     if (promiseUs !== undefined) return promiseUs;
@@ -103,13 +100,13 @@ export class WakeKnowledge {
     return 2 * driftUs > policy.intervalUs ? UNKNOWN : driftUs;
   }
 
-  /** The receiver has acknowledged a strobe. */
+  /** Records an acknowledged strobe. */
   learn(node: number, to: number): void {
     this.contacts.note(node, to);
     if (this.distrusted.size > 0) this.distrusted.delete(edgeOf(this.rows, node, to));
   }
 
-  /** The receiver has not acknowledged: what a protocol has promised of it is relied on no more, and what was heard not for long. */
+  /** Records a missing ACK: distrusts the declared guard, and counts towards forgetting the phase. */
   miss(node: number, to: number): void {
     this.contacts.miss(node, to);
     if (this.listening.checkIntervalUs !== undefined) this.distrusted.add(edgeOf(this.rows, node, to));
@@ -120,12 +117,12 @@ export class WakeKnowledge {
     return policy.kind === "lpl" ? policy.phase : undefined;
   }
 
-  /** Whether a node's checks have been moved in the last so many µs. */
+  /** Whether a node's phase has changed in the last `agoUs`. */
   private hasMoved(node: number, agoUs: number): boolean {
     return this.listening.hasMovedSince(node, this.clock.nowUs - agoUs);
   }
 
-  /** How far the checks of the addressee(s) are from the sender's own beat at most, by its protocol's promise, µs. */
+  /** Maximum offset of the receivers' checks from the sender's own, as declared by its protocol. */
   private promiseUs(node: number, to: number): number | undefined {
     const guardUs = this.listening.promisedGuardUs(node);
     if (guardUs === undefined || 2 * guardUs > this.listening.checkIntervalUs!) return undefined;

@@ -1,21 +1,17 @@
-/** The cost of waking a sleeping board for its IEEE 802.15.4 radio. */
+/** Charge needed to wake a sleeping board's IEEE 802.15.4 radio. */
 import { type Board, radioOf } from "../../../models/board/board.ts";
 
 const US_PER_S = 1e6;
 /** A channel check is two clear-channel assessments (A. Dunkels, SICS T2011:13). */
 const ASSESSMENTS = 2;
 
-/** How long the receiver is on in a channel check in which nothing is heard, µs. */
+/** Receiver on-time of an idle channel check. */
 export function checkOnUs(board: Board): number {
   const { rampUpUs, assessmentUs } = radioOf(board, "ieee802154");
   return ASSESSMENTS * (rampUpUs + assessmentUs);
 }
 
-/**
- * The charge of a whole channel check in which nothing is heard, in C above what sleep draws: the crystal's start, the
- * assessments, the pause between them, in which the crystal stays on, and the processor's work.
- * @param receiverOnUs how long the receiver is on
- */
+/** Charge of an idle channel check, above sleep: crystal start-up, the CCAs, the pause between them with the crystal on, and CPU time. */
 export function checkC(board: Board, pauseUs: number, receiverOnUs: number = checkOnUs(board)): number {
   const { sleepA, cpuA } = board;
   const { crystalA, receiveA, crystalStartUs, assessmentWorkUs } = radioOf(board, "ieee802154");
@@ -24,18 +20,14 @@ export function checkC(board: Board, pauseUs: number, receiverOnUs: number = che
   return (crystalUs * (crystalA - sleepA) + receiverOnUs * (receiveA - sleepA) + workUs * (cpuA - sleepA)) / US_PER_S;
 }
 
-/**
- * The charge of a window in which the radio waits for a frame and none comes, in C above what sleep draws.
- * @param receiverOnUs how long the receiver is on
- */
+/** Charge of an empty CSL window, above sleep. */
 export function emptyWindowC(board: Board, receiverOnUs: number): number {
   return frameWakeC(board, 0) + (receiverOnUs * (radioOf(board, "ieee802154").receiveA - board.sleepA)) / US_PER_S;
 }
 
 /**
- * The charge of waking the radio for a frame, in C above what sleep draws: the crystal's start, the ramp-up and the
- * processor's work. The time in which the radio then listens and sends comes on top.
- * @param backoffUs how long the crystal runs on before the radio looks at the channel
+ * Charge of waking for a frame, above sleep: crystal start-up, ramp-up and CPU time. Excludes listening and transmitting.
+ * @param backoffUs how long the crystal runs before the CCA
  */
 export function frameWakeC(board: Board, backoffUs: number): number {
   const { sleepA, cpuA } = board;

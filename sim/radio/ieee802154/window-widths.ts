@@ -1,7 +1,4 @@
-/**
- * By how much the windows of synchronised leaves are longer than the shortest, since clocks drift. It is booked when leaf and parent are in
- * step again: a window in which nothing comes has no event.
- */
+/** Energy accounting for windows widened by clock drift. Charged at each resynchronisation, because empty windows have no events. */
 import type { Kernel } from "../../kernel/kernel.ts";
 import type { Air } from "../../net/air/air.ts";
 import { MODE } from "../../net/air/air-contract.ts";
@@ -19,12 +16,11 @@ interface WidthParts {
 }
 
 export class WindowWidths {
-  /** By how much all windows of each leaf so far were longer than the shortest, µs. */
+  /** Per leaf: total window time beyond the shortest window. */
   readonly widenedUs: Float64Array;
   private readonly parts: WidthParts;
-  /** When each leaf and its parent were in step last, µs. */
   private readonly inStepUs: Float64Array;
-  /** Parts of windows that a frame cut off since then, µs. */
+  /** Per leaf: window time cut off by frames since the last synchronisation. */
   private readonly unspentUs: Float64Array;
 
   constructor(parts: WidthParts) {
@@ -35,19 +31,18 @@ export class WindowWidths {
     this.unspentUs = new Float64Array(length);
   }
 
-  /** A leaf begins, in step with its parent. */
   start(leaf: number): void {
     this.inStepUs[leaf] = this.parts.kernel.nowUs;
     this.unspentUs[leaf] = 0;
   }
 
-  /** A frame cut off a window of which so much was left. It is paid for as every other: what the radio did in it would be so twice. */
+  /** Corrects for a window cut short by a frame. It is charged like any other window, so the time spent in it would count twice. */
   cut(leaf: number, spentUs: number, leftUs: number): void {
     this.bookListening(leaf, -spentUs);
     this.unspentUs[leaf] += leftUs - spentUs;
   }
 
-  /** Books by how much the windows were longer than the shortest since leaf and parent were in step last: they are again. */
+  /** Charges the widening since the last synchronisation, and resynchronises. */
   settle(leaf: number): void {
     const { kernel, air, listening } = this.parts;
     if (air.mode[leaf] === MODE.down) return;
@@ -66,15 +61,15 @@ export class WindowWidths {
     this.bookListening(leaf, longerUs);
   }
 
-  /** Time in which a leaf listened instead of resting. */
+  /** Charges listening in place of sampling. */
   private bookListening(leaf: number, durationUs: number): void {
     const { air, listener } = this.parts;
     listener.book(leaf, "listen", durationUs);
-    // A resting radio's is taken from its rest by who keeps the books.
+    // For a sleeping radio, the link layer subtracts the sampling time itself.
     if (air.mode[leaf] !== MODE.asleep) listener.book(leaf, "sampling", -durationUs);
   }
 
-  /** By how much the present window is longer, on either side. */
+  /** Widening of the current window on each side. */
   driftUs(leaf: number): number {
     const { periodUs, clockTolerancePpm } = this.policyOf(leaf);
     const drift = csl.driftUs(clockTolerancePpm, this.parts.kernel.nowUs - this.inStepUs[leaf]);

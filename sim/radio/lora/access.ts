@@ -1,9 +1,7 @@
 /**
- * Medium access of LoRa radios: a node's frames leave one after the other, as the law allows, and as the channel does where
- * nodes listen first.
- *
- * `aloha` sends at once, as LoRaWAN's devices do. `cad` waits for a random time and then looks for chirps, again and again
- * until there are none; the busier the channel, the longer the waits (Meshtastic, RadioLibInterface.cpp: `onNotify`).
+ * LoRa MAC: sends each node's frames in order, subject to duty-cycle limits and, optionally, carrier sensing.
+ * `aloha` sends at once, as LoRaWAN devices do. `cad` repeats a random back-off and channel activity detection until the channel is clear;
+ * the back-off grows with channel utilisation (Meshtastic, RadioLibInterface.cpp: `onNotify`).
  */
 
 import { uniformBelow } from "../../base/chance.ts";
@@ -22,42 +20,40 @@ import { SPREADING_FACTORS, symbolUs } from "./modulation.ts";
 import { MODE } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
 
-/** A channel, and the band whose limits apply to it. */
+/** A channel, with the band whose duty-cycle limit applies. */
 export interface Channel {
   readonly band: number;
 }
 
-/** What medium access stands on. */
 export interface AccessOptions
   extends Pick<LoraSpec, "modulation" | "access" | "shares" | "dutyRule" | "isPatient" | "queueFrames"> {
   readonly kernel: Kernel;
   readonly air: LoraAir;
   readonly channels: readonly Channel[];
-  /** How often a frame may be sent again. */
+  /** Retransmission limit. */
   readonly retries: number;
   /** Bytes that the link layer adds to each frame. */
   headerBytes(): number;
-  /** Whether frames leave without a random wait where the channel is free. */
+  /** Whether to skip the random back-off on a clear channel. */
   isPrompt(): boolean;
-  /** How many of the channels a node uses, from the first on; `undefined`: all. */
+  /** A node uses the first n channels; `undefined`: all. */
   channelsOf(node: number): number | undefined;
-  /** How a node sends so many bytes on a channel. */
+  /** Transmission parameters for a frame on a channel. */
   sendingOf(node: number, channel: number, bytes: number): Sending;
-  /** Each node's key of the purpose "mac-backoff". */
+  /** Each node's "mac-backoff" key. */
   readonly backoffKeys: Keys;
 }
 
-/** What medium access tells. */
 export interface AccessListener {
   /** A frame may be sent now. */
   goAhead(node: number, index: number, sending: Sending, airtimeUs: number): void;
-  /** A frame is not sent. */
+  /** A frame is dropped before transmission. */
   refused(node: number, why: "queue-full" | "duty-cycle"): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
 }
 
 const TO_ALL = -1;
-/** `held`: until the node's windows are over, or an acknowledgement is there or missed. */
+/** `held`: until the node's receive windows end, or an ACK arrives or times out. */
 const PHASE = { idle: 0, waiting: 1, sending: 2, held: 3 } as const;
 
 export class Access {
@@ -67,15 +63,15 @@ export class Access {
   private readonly queues: TransmissionQueues;
   private readonly duty: ReturnType<typeof dutyCycleOf>;
   private readonly phase: Uint8Array;
-  /** The channel on which each node's next frame is to go. */
+  /** Per node: channel of the next frame. */
   private readonly channel: Uint8Array;
-  /** Which of a node's attempts counts. */
+  /** Per node: generation counter that invalidates stale attempts. */
   private readonly serial: Int32Array;
   private readonly draws: Uint32Array;
-  /** In the channels' usual width, by spreading factor and bytes; 0 until it is asked for. */
+  /** Airtime cache for the default bandwidth, by spreading factor and length; 0 if not yet computed. */
   private readonly airtimesUs = new Float64Array((SPREADING_FACTORS.most + 1) * (MAX_PAYLOAD_BYTES + 1));
   private readonly detectionUs: number;
-  /** From the begin of a frame until its preamble is noticed. */
+  /** From the start of a frame until its preamble is detected. */
   private readonly noticingUs: number;
   private readonly slotUs: number;
   private backoffKeys: Keys;
@@ -101,7 +97,7 @@ export class Access {
     });
   }
 
-  /** Draws come from these keys from now on. */
+  /** Replaces the RNG keys. */
   rekey(backoffKeys: Keys): void {
     this.backoffKeys = backoffKeys;
   }
@@ -128,7 +124,7 @@ export class Access {
     if (this.phase[node] === PHASE.idle) this.next(node);
   }
 
-  /** Whether a node receives a frame, or would find one on the channel. */
+  /** Whether a node is receiving or would detect a frame. */
   isBusy(node: number): boolean {
     const { air, access } = this.options;
     const { taken, mode } = air.receivers;
@@ -137,7 +133,7 @@ export class Access {
     return mode[node] === MODE.listening && air.detects(node, this.noticingUs, true);
   }
 
-  /** Takes back a frame that waits. Returns false where it does not. */
+  /** Cancels a queued frame. Returns false if it is not waiting. */
   withdraw(node: number, token: number): boolean {
     let index = this.queues.first(node);
     const first = index;
@@ -149,7 +145,10 @@ export class Access {
     return true;
   }
 
-  /** A node is done with its first frame. @param isHeld whether its next one waits for {@link resume} */
+  /**
+   * Completes a node's first frame.
+   * @param isHeld whether the next one waits for {@link resume}
+   */
   finish(node: number, isHeld: boolean, outcome: SendOutcome = "sent"): void {
     const index = this.queues.first(node);
     const { token } = this.pool.at(index);
@@ -159,17 +158,16 @@ export class Access {
     this.listener.sendEnded(node, token, outcome);
   }
 
-  /** A node turns to nothing until {@link resume}. */
+  /** Suspends a node until {@link resume}. */
   hold(node: number): void {
     this.phase[node] = PHASE.held;
   }
 
-  /** A node that was held may send again. */
   resume(node: number): void {
     if (this.phase[node] === PHASE.held) this.next(node);
   }
 
-  /** Whether a node may send for so long in a band now; if so, that counts. */
+  /** Reserves duty-cycle budget for a transmission now. Returns false if there is none. */
   claim(node: number, band: number, durationUs: number): boolean {
     const { nowUs } = this.options.kernel;
     if (this.duty.opensUs(node, band, durationUs, nowUs) > nowUs) return false;
@@ -177,7 +175,7 @@ export class Access {
     return true;
   }
 
-  /** The node is down: it forgets what it had to send, and for how long it has sent. */
+  /** Resets the queue and duty-cycle history of a node that has gone down. */
   clear(node: number): void {
     this.serial[node]++;
     this.duty.forget(node);
@@ -185,7 +183,7 @@ export class Access {
     this.queues.clear(node);
   }
 
-  /** Turns to the node's first frame, if there is one. */
+  /** Starts on the node's first frame, if any. */
   private next(node: number): void {
     this.serial[node]++;
     this.phase[node] = PHASE.idle;
@@ -205,7 +203,7 @@ export class Access {
     }
   }
 
-  /** Chooses a channel at random among those that open first. Returns when that is, µs. */
+  /** Picks a random channel among those available first, and returns when it is available. */
   private choose(node: number, durationUs: number): number {
     const { channels, kernel } = this.options;
     const known = this.options.channelsOf(node) ?? channels.length;
@@ -232,7 +230,7 @@ export class Access {
     return firstUs;
   }
 
-  /** The next attempt comes after so long, µs, and where nodes listen first, after a random wait. */
+  /** Schedules an attempt after `waitUs`, plus a random back-off with `cad`. */
   private plan(node: number, waitUs: number, isPrompt: boolean): void {
     const { access, kernel } = this.options;
     this.phase[node] = PHASE.waiting;
@@ -242,7 +240,7 @@ export class Access {
     kernel.after(afterUs, node, this.attemptKind, this.serial[node]);
   }
 
-  /** Slots out of which a node takes one: a frame to all may be what its neighbours are sending just now, too. */
+  /** Contention window. Larger for broadcasts, which neighbours may be sending at the same time. */
   private slots(node: number): number {
     const { air, kernel } = this.options;
     const byUse = windowByUse(air.receivers.use.share(node, kernel.nowUs));
@@ -253,7 +251,7 @@ export class Access {
 
   private attempt(node: number): void {
     const { access, air, kernel, channels, sendingOf, headerBytes } = this.options;
-    // A gateway may be answering somebody.
+    // A gateway may be sending a reply.
     const isSending = air.receivers.mode[node] === MODE.transmitting;
     if (isSending || (access === "cad" && this.isBusy(node))) {
       this.plan(node, isSending ? this.slotUs : 0, false);
@@ -268,7 +266,7 @@ export class Access {
     this.listener.goAhead(node, index, sendingOf(node, channel, length + headerBytes()), durationUs);
   }
 
-  /** A whole number below a bound, for a random wait. */
+  /** A random integer below `bound`, for back-off. */
   draw(node: number, bound: number): number {
     return uniformBelow(this.backoffKeys.at(node), this.draws[node]++, bound);
   }

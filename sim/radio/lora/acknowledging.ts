@@ -1,42 +1,40 @@
 /**
- * Acknowledgements of frames to one node, where a scenario asks for them: sent as soon as the frame is there; without one, the
- * frame is sent again after a random time (RadioHead, RHReliableDatagram.cpp: `sendtoWait`).
+ * Optional ARQ for unicast frames: the ACK is sent immediately, and an unacknowledged frame is repeated after a random timeout (RadioHead,
+ * RHReliableDatagram.cpp: `sendtoWait`).
  */
 import type { SendOutcome } from "../../host.ts";
 import type { Kernel } from "../../kernel/kernel.ts";
 import { NO_TRANSMISSION, type TransmissionPool } from "../../net/transmission.ts";
 import type { Flight } from "./flight.ts";
 
-/** One byte of payload, since some chips hang on none (RadioHead, `acknowledge`). */
+/** One payload byte, because some chips hang on an empty frame (RadioHead, `acknowledge`). */
 export const ACKNOWLEDGEMENT_BYTES = 1;
-/** How many frames a node waits at least: RadioHead's 200 ms are about three at its usual data rate. */
+/** Minimum timeout in frame airtimes: RadioHead's 200 ms is about three at its default data rate. */
 const PATIENCE = 3;
 const NO_PAYLOAD = new Uint8Array(0);
 
-/** What acknowledging stands on. */
 export interface AcknowledgingParts {
   readonly kernel: Kernel;
   readonly pool: TransmissionPool;
   readonly nodes: number;
-  /** Time on air of a node's frame, µs. */
   airtimeUs(node: number, frameBytes: number): number;
-  /** Sends an acknowledgement now if the node can, and may; its frame is released afterwards in any case. */
+  /** Sends an ACK now if possible and permitted; releases its frame either way. */
   acknowledge(node: number, index: number): void;
-  /** A node sends nothing further for now. */
+  /** Suspends a node's queue. */
   hold(node: number): void;
-  /** It turns to its first frame again. */
+  /** Retransmits its first frame. */
   repeat(node: number): void;
-  /** It is done with its first frame. */
+  /** Completes its first frame. */
   finish(node: number, outcome: SendOutcome): void;
-  /** A whole number below a bound, drawn by a node. */
+  /** A random integer below `bound`. */
   draw(node: number, bound: number): number;
 }
 
 export class Acknowledging {
   private readonly parts: AcknowledgingParts;
-  /** The frame for which each node expects an acknowledgement. */
+  /** Per node: the frame awaiting an ACK. */
   private readonly expected: Int32Array;
-  /** Which of a node's waits counts. */
+  /** Per node: generation counter that invalidates stale timeouts. */
   private readonly serial: Int32Array;
   private readonly missKind: number;
   private readonly sendKind: number;
@@ -54,7 +52,7 @@ export class Acknowledging {
     );
   }
 
-  /** A node has sent something to another: unless that was an acknowledgement, it expects one. */
+  /** Starts the ACK timeout after a unicast frame other than an ACK. */
   sent(node: number, index: number): void {
     const { kernel, pool, airtimeUs, draw, hold } = this.parts;
     const { length } = pool.at(index).frame;
@@ -65,7 +63,7 @@ export class Acknowledging {
     kernel.after(leastUs + draw(node, leastUs), node, this.missKind, ++this.serial[node]);
   }
 
-  /** A frame for a node has arrived there. Returns whether it is new, neither an acknowledgement nor a repetition. */
+  /** Handles a received unicast frame. Returns false for an ACK or a duplicate. */
   isNew(node: number, { transmitter, frame }: Flight): boolean {
     const { kernel, pool } = this.parts;
     const sent = pool.at(frame);
@@ -80,7 +78,7 @@ export class Acknowledging {
     return isNew;
   }
 
-  /** A node is down. */
+  /** Cancels a node's ACK timeout. */
   forget(node: number): void {
     this.serial[node]++;
     this.expected[node] = NO_TRANSMISSION;

@@ -1,9 +1,8 @@
 /**
- * The air of LoRa radios: who locks on which frame, and who gets it.
- *
- * A receiver decides on a frame when so much of its preamble is left as it needs: a node that listens then, is free and hears it,
- * is busy with it to its end. Noise, and the energy of all frames that overlapped with it, are judged when it is over. So a
- * transmission is three events, however many hear it.
+ * The shared LoRa channel: preamble locking and frame reception.
+ * Receivers lock on at the last moment that leaves them enough preamble, if they are listening, free and in range, and stay locked to the
+ * end of the frame. Noise and interference from overlapping frames are evaluated at the end. A transmission therefore takes three events,
+ * however many nodes receive it.
  */
 
 import { deriveKeyFrom, uniform } from "../../base/chance.ts";
@@ -28,28 +27,28 @@ const SENDER_DIED = numberOf("sender-died");
 const BELOW_SENSITIVITY = numberOf("below-sensitivity");
 const COLLISION = numberOf("collision");
 
-/** A receiver that would get a frame more often than not is within its reach. */
+/** A receiver is in range if its success probability exceeds this. */
 const WITHIN_REACH = 0.5;
 
-/** What the air stands on. */
 export interface LoraAirOptions
   extends Pick<LoraSpec, "rows" | "modulation" | "capture" | "demodulators" | "isDevice"> {
   readonly kernel: Kernel;
-  /** Each node's key of the purpose "frame-error". */
+  /** Each node's "frame-error" key. */
   readonly frameErrorKeys: Keys;
-  /** Whether something beside noise and interference takes a frame on its way. Pure; left out: nothing does. */
+  /** Pure predicate for frame loss in addition to noise and interference. Default: none. */
   readonly isTaken?: ((transmitter: number, receiver: number, startUs: number) => boolean) | undefined;
 }
 
-/** What the air tells. */
 export interface LoraAirListener {
-  /** What became of a frame at the first `count` of these receivers. Reads the lists, and keeps neither. */
+  /** Outcomes at the first `count` receivers. The arrays are reused and must not be kept. */
   outcomes(receivers: Int32Array, transmitter: number, outcomes: Int32Array, count: number): void;
-  /** A frame has arrived. */
   arrived(receiver: number, flight: Flight): void;
-  /** A receiver is done with what it was locked on. */
+  /** A receiver's lock has ended. */
   released(receiver: number): void;
-  /** A transmission is over, and its receivers have been told. @param isWhole false where its node went down before its end */
+  /**
+   * A transmission has ended and its outcomes are reported.
+   * @param isWhole false if the sender went down mid-frame
+   */
   ended(flight: Flight, isWhole: boolean): void;
 }
 
@@ -62,16 +61,16 @@ export class LoraAir {
   private readonly powers: LinkPowers;
   private readonly interference: Interference;
   private readonly longest: number;
-  /** What each node has on the air. */
+  /** Per node: the current transmission. */
   private readonly own: (Flight | undefined)[];
-  /** Linear ratios to noise by spreading factor: none below arrives, half arrive, all above do. */
+  /** Linear SNR by spreading factor for 0 %, 50 % and 100 % success. */
   private readonly hopeless: Float64Array;
   private readonly reach: Float64Array;
   private readonly certain: Float64Array;
   private readonly told: Int32Array;
   private readonly toldOutcomes: Int32Array;
   private readonly got: Int32Array;
-  /** Transmissions that are being judged, one within the other. */
+  /** Nesting depth of `decode`. */
   private judging = 0;
   private frameErrorKeys: Keys;
   private readonly lockKind: number;
@@ -104,12 +103,15 @@ export class LoraAir {
     });
   }
 
-  /** Draws of whether frames arrive come from these keys from now on. */
+  /** Replaces the RNG keys for frame errors. */
   rekey(frameErrorKeys: Keys): void {
     this.frameErrorKeys = frameErrorKeys;
   }
 
-  /** A node begins to send; what it was receiving is lost. @param frame the frame's number, which the listener gets */
+  /**
+   * Starts a transmission, aborting any reception.
+   * @param frame frame index, passed to the listener
+   */
   begin(transmitter: number, to: number, frame: number, airtimeUs: number, sending: Sending): void {
     const { kernel, modulation } = this.options;
     const { receivers } = this;
@@ -134,15 +136,15 @@ export class LoraAir {
     kernel.after(airtimeUs, transmitter, this.endKind, receivers.life[transmitter]);
   }
 
-  /** A node listens from now on, or sleeps, or is down. What it was receiving, or sending, is lost. */
+  /** Sets a node's mode, aborting any reception or transmission. */
   setMode(node: number, mode: Mode): void {
     if (this.own[node] !== undefined) this.end(node, false);
     this.receivers.turn(node, mode);
   }
 
   /**
-   * Whether a detection of channel activity that has lasted so long finds a frame at a node.
-   * @param isPreambleOnly whether it notices frames only until receivers lock on them
+   * Whether a CAD of this duration detects a frame at the node.
+   * @param isPreambleOnly detect frames only up to their lock time
    */
   detects(node: number, detectionUs: number, isPreambleOnly = false): boolean {
     const { known } = this.flights;
@@ -160,7 +162,7 @@ export class LoraAir {
     return false;
   }
 
-  /** All who listen, are free and hear a frame lock on it; others whom it was for are told why they do not. */
+  /** Locks all free listeners in range on to the frame, and reports a reason to other intended receivers. */
   private lock(flight: Flight): void {
     const { receivers, told, toldOutcomes } = this;
     const { mode, taken, life } = receivers;
@@ -194,12 +196,12 @@ export class LoraAir {
     if (missing > 0) this.listener.outcomes(told, transmitter, toldOutcomes, missing);
   }
 
-  /** How much more noise than usual a frame has to do with: its channel may be wider, or itself weaker. */
+  /** Noise scaling for a frame with a wider bandwidth or reduced power. */
   private noiseRatioOf({ bandwidthHz, strength }: Flight): number {
     return bandwidthHz / (this.options.modulation.bandwidthHz * strength);
   }
 
-  /** Devices of LoRaWAN hear its gateways, and these hear devices. */
+  /** In LoRaWAN, devices receive only gateways and vice versa. */
   private canHear(node: number, flight: Flight): boolean {
     const { isDevice } = this.options;
     return isDevice === undefined || (isDevice[node] === 1) === flight.isDownlink;
@@ -224,12 +226,12 @@ export class LoraAir {
     this.listener.ended(flight, isWhole);
   }
 
-  /** Says what became of a frame at all who were locked on it, and hands it to those who got it. */
+  /** Determines and reports the outcome at each locked receiver, and delivers the frame. */
   private judge(flight: Flight, isWhole: boolean): void {
     const { receivers, told, toldOutcomes, listener } = this;
     const { receiver, power, noise } = this.rows;
     const { transmitter, to, links, lives, locked } = flight;
-    // What a receiver does with the frame may empty its battery, and so end another transmission.
+    // Re-entrant: handling a frame may empty a battery and so end another transmission.
     const got = this.judging++ === 0 ? this.got : new Int32Array(locked);
     const reach = this.reach[flight.spreadingFactor] * this.noiseRatioOf(flight);
     if (isWhole) this.interference.judge(flight, this.flights.known);
@@ -267,7 +269,7 @@ export class LoraAir {
   }
 }
 
-/** Linear ratios to noise so far above the demodulator's threshold, by spreading factor. */
+/** Linear SNR at an offset from the demodulation threshold, by spreading factor. */
 function ratiosAt(aboveThresholdDb: number): Float64Array {
   return Float64Array.from({ length: SPREADING_FACTORS.most + 1 }, (_, factor) =>
     factor < SPREADING_FACTORS.least ? 0 : fromDecibel(demodulationThresholdDb(factor) + aboveThresholdDb),

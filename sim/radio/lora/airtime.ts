@@ -1,24 +1,23 @@
 /**
  * Time on air of LoRa frames, exact to the µs.
- *
- * Sources: Semtech AN1200.13, 4 (SX127x); Semtech's SX126x driver, `sx126x_get_lora_time_on_air_numerator`. The two differ only
- * at spreading factors 5 and 6, at which they do not understand each other either.
+ * Sources: Semtech AN1200.13, 4 (SX127x); Semtech's SX126x driver, `sx126x_get_lora_time_on_air_numerator`. They differ only at spreading
+ * factors 5 and 6, where the chips are incompatible.
  */
 import { type Modulation, symbolUs } from "./modulation.ts";
 
-/** What a frame consists of beside its payload; left out: a header and a checksum, as meshes and LoRaWAN's uplinks have them. */
+/** Frame options. Default: explicit header and CRC, as in meshes and LoRaWAN uplinks. */
 export interface FrameFormat {
-  /** The length, the coding rate and whether there is a checksum stand in a header (explicit mode). */
+  /** Explicit mode: a header carries length, coding rate and CRC flag. */
   readonly hasHeader?: boolean;
   readonly hasChecksum?: boolean;
-  /** Each symbol carries two bits less; left out: where symbols last longer than 16 ms. */
+  /** Low-data-rate optimisation: two bits fewer per symbol. Default: on for symbols over 16 ms. */
   readonly isOptimised?: boolean;
   readonly chip?: "sx126x" | "sx127x";
 }
 
 /** The longest payload, bytes: its length has one byte in the header (SX1276 data sheet, 4.1.1.6). */
 export const MAX_PAYLOAD_BYTES = 255;
-/** From longer symbols on, low-data-rate optimisation is prescribed, µs (SX1276 data sheet, 4.1.1.6). */
+/** Low-data-rate optimisation is mandatory above this symbol time (SX1276 data sheet, 4.1.1.6). */
 const OPTIMISED_FROM_US = 16_000;
 /** Symbols that follow the programmed preamble: synchronisation word and start of frame. */
 const SYNCHRONISATION_SYMBOLS = 4.25;
@@ -36,7 +35,7 @@ export function airtimeUs(modulation: Modulation, payloadBytes: number, format: 
   return symbolsOnAir(modulation, payloadBytes, format) * symbolUs(modulation);
 }
 
-/** The same in symbols: a multiple of a quarter. */
+/** Time on air in symbols, a multiple of 0.25. */
 export function symbolsOnAir(modulation: Modulation, payloadBytes: number, format: FrameFormat = {}): number {
   const { spreadingFactor, codingRate, preambleSymbols } = modulation;
   const { hasHeader = true, hasChecksum = true, chip = "sx126x" } = format;
@@ -54,7 +53,7 @@ export function symbolsOnAir(modulation: Modulation, payloadBytes: number, forma
   return preambleSymbols + synchronisation + FIRST_SYMBOLS + blocks * codingRate;
 }
 
-/** Whether symbols are so long that the clocks' drift within a frame counts. */
+/** Whether symbols are long enough for clock drift within a frame to matter. */
 export function isOptimisationDue(modulation: Modulation): boolean {
   return symbolUs(modulation) > OPTIMISED_FROM_US;
 }

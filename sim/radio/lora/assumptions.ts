@@ -2,7 +2,7 @@
 import { captureRules } from "./capture.ts";
 import type { LoraSpec } from "./spec.ts";
 
-/** What holds for every protocol alike. */
+/** Lists the LoRa modelling assumptions that affect all protocols. */
 export function aboutLora(spec: LoraSpec): string[] {
   const { modulation, transmitPowerDbm, access, capture, loss } = spec;
   const { bandwidthHz, codingRate } = modulation;

@@ -1,19 +1,19 @@
 /**
- * Which of several LoRa signals at once survives: the least ratio, dB, at which a wanted signal bears interference, by the
- * spreading factors of both.
+ * LoRa capture effect: the minimum signal-to-interference ratio (SIR) at which a frame survives, by the spreading factors of signal and
+ * interferer.
  */
 
 /** Rows: the wanted signal, spreading factors 7 to 12; columns: the interference. */
 type Matrix = readonly (readonly number[])[];
 
-/** One way to judge interference. */
+/** A published capture model. */
 export interface CaptureRule {
   readonly summary: string;
   readonly source: string;
   readonly ratiosDb: Matrix;
   /**
-   * `energy`: the interference of each spreading factor counts with its mean power over the whole frame. `overlap`: with its
-   * full power, however short it is, unless it ends while enough of the preamble is still to come. `touch`: even then.
+   * `energy`: interference of each spreading factor is averaged over the frame. `overlap`: any overlap counts at full power, unless it ends
+   * while enough preamble remains. `touch`: any overlap at all counts.
    */
   readonly weighs: "energy" | "overlap" | "touch";
 }
@@ -23,7 +23,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 const ORTHOGONAL = (same: number): Matrix =>
   Array.from({ length: 6 }, (_, wanted) => Array.from({ length: 6 }, (_, other) => (other === wanted ? same : ALWAYS)));
 
-/** The rules that a scenario can name. */
+/** Capture models that a scenario can select. */
 export const captureRules = {
   goursaud: {
     summary: "calculated thresholds, interference by its mean power over the frame, as in ns-3's module for LoRaWAN",
@@ -70,10 +70,10 @@ export const captureRules = {
   },
 } as const satisfies { readonly [name: string]: CaptureRule };
 
-/** Nobody has published thresholds below spreading factor 7: lower ones are judged as 7. */
+/** No thresholds are published below spreading factor 7; lower ones use those of 7. */
 const LEAST = 7;
 
-/** The least ratio of signal to interference, dB, that a frame bears. */
+/** The minimum SIR at which a frame survives. */
 export function captureRatioDb(rule: CaptureRule, wantedFactor: number, otherFactor: number): number {
   const place = (spreadingFactor: number) => Math.max(0, spreadingFactor - LEAST);
   if (wantedFactor !== otherFactor && place(wantedFactor) === place(otherFactor)) {

@@ -1,4 +1,4 @@
-/** Frames over LoRa radios: fits their air and their medium access to the energy ledger and to what the network layer needs. */
+/** LoRa link layer: adapts the channel and the MAC to the network layer and the energy ledger. */
 
 import type { Keys } from "../../base/keys.ts";
 import type { LorawanRadio } from "../../base/lorawan-radio.ts";
@@ -27,12 +27,12 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
   isDriven = false;
   private readonly air: LoraAir;
   private readonly access: Access;
-  /** Only where devices sleep: their receive windows, and what gateways send in them. */
+  /** Class A only: receive windows and the gateways' downlink queues. */
   private readonly windows: Windows | undefined;
   private readonly downlinks: Downlinks | undefined;
-  /** Only where frames to one node are acknowledged. */
+  /** Only with link-layer acknowledgements. */
   private readonly acknowledging: Acknowledging | undefined;
-  /** Only where a network server chooses data rates. */
+  /** Only with adaptive data rate (ADR). */
   private readonly rates: NodeRates | undefined;
 
   constructor(spec: LoraSpec, parts: CarrierParts) {
@@ -146,7 +146,7 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
     this.sendEnded(node, token, "dropped");
   }
 
-  /** Devices that sleep would miss a frame to all, so a gateway sends none (LoRaWAN 1.0.4: multicast is for classes B and C). */
+  /** Gateways drop broadcasts, which class A devices would miss (LoRaWAN 1.0.4: multicast is for classes B and C). */
   override broadcast(node: number, frame: Uint8Array, token: number): void {
     if (this.windows === undefined || this.sleeps(node)) this.access.send(node, TO_ALL, frame, token);
     else this.sendEnded(node, token, "dropped");
@@ -221,12 +221,11 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
     this.access.pool.release(frame);
   }
 
-  /** Whether a frame is acknowledged, or is an acknowledgement. */
+  /** Whether a frame requires an ACK or is one. */
   private isAcknowledged({ to }: Flight): boolean {
     return this.acknowledging !== undefined && to >= 0 && !this.isDriven;
   }
 
-  /** Whether a node listens only in windows. */
   private sleeps(node: number): boolean {
     return this.windows !== undefined && node >= 0 && this.spec.isDevice![node] === 1;
   }
@@ -236,7 +235,7 @@ export class LoraCarrier extends AirCarrier<LoraSpec> implements ChanceCarrier, 
     this.radioState(node, isOn ? STATE.listen : STATE.off);
   }
 
-  /** Answers a device as one of its windows opens. Returns false where the gateway cannot. */
+  /** Sends a downlink as a receive window opens. Returns false if the gateway cannot. */
   private answer(gateway: number, index: number, uplink: Uplink, secondFactor?: number) {
     const bytes = this.access.pool.at(index).frame.length + this.headerBytes;
     const { sending, band, durationUs } = answerTo(this.spec, uplink, secondFactor, bytes);

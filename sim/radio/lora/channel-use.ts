@@ -1,13 +1,13 @@
 /**
- * How busy each node finds the channel: the share of the last minute in which it received or sent, in six parts of ten seconds
- * as Meshtastic keeps them (airtime.cpp).
+ * Per-node channel utilisation: the fraction of the last minute spent receiving or sending, in six 10 s buckets as in Meshtastic
+ * (airtime.cpp).
  */
 
 const PART_US = 10_000_000;
 const PARTS = 6;
 
 export class ChannelUse {
-  /** By node, then by part: which part of the run it is, and how long the channel was in use, µs. */
+  /** Per node and bucket: the bucket's absolute index, and its busy time. */
   private readonly parts: Int32Array;
   private readonly usedUs: Float64Array;
 
@@ -16,7 +16,7 @@ export class ChannelUse {
     this.usedUs = new Float64Array(nodes * PARTS);
   }
 
-  /** A frame is over, sent or received. */
+  /** Records a frame that has just been sent or received. */
   add(node: number, durationUs: number, nowUs: number): void {
     const part = Math.floor(nowUs / PART_US);
     const place = node * PARTS + (part % PARTS);

@@ -1,14 +1,12 @@
 /**
- * How well a LoRa signal has to stand above noise.
- *
- * A frame arrives where its ratio to noise reaches the demodulator's threshold, and does not arrive 3 dB below it; in between
- * its chance grows in proportion to the decibels. The width is that of the bit error rate in T. Elshabrawy and J. Robert,
- * "Closed-form approximation of LoRa modulation BER performance", IEEE Communications Letters 22(9), 2018: at spreading factor
- * 7 a frame of 20 bytes arrives 98 times in 100 at the threshold and 4 times in 1,000 3 dB below.
+ * LoRa frame success as a function of SNR.
+ * The probability is 1 at the demodulation threshold, 0 at 3 dB below it, and linear in dB between. The width follows T. Elshabrawy and J.
+ * Robert, "Closed-form approximation of LoRa modulation BER performance", IEEE Communications Letters 22(9), 2018: at spreading factor 7, a
+ * 20-byte frame succeeds with 98 % at the threshold and 0.4 % at 3 dB below.
  */
 import { log10 } from "../../base/maths.ts";
 
-/** The least ratio of signal to noise, dB, by spreading factor (SX1276 data sheet, table 13; that of 5 a step further on). */
+/** Minimum SNR by spreading factor (SX1276 data sheet, table 13; extrapolated for 5). */
 const THRESHOLDS_DB: { readonly [spreadingFactor: number]: number } = {
   5: -2.5,
   6: -5,
@@ -19,17 +17,17 @@ const THRESHOLDS_DB: { readonly [spreadingFactor: number]: number } = {
   11: -17.5,
   12: -20,
 };
-/** So far below its threshold, dB, a frame has no chance left. */
+/** The success probability is 0 this far below the threshold. */
 export const DEMODULATION_WIDTH_DB = 3;
 /** Thermal noise at 290 K in 1 Hz, dBm, as Semtech rounds it (AN1200.22, 3.4). */
 const THERMAL_DBM_PER_HZ = -174;
 
-/** The ratio of signal to noise from which the demodulator gets every frame, dB. */
+/** The SNR at which every frame is demodulated. */
 export function demodulationThresholdDb(spreadingFactor: number): number {
   return THRESHOLDS_DB[spreadingFactor];
 }
 
-/** A receiver's noise in a channel of this width, dBm. @param noiseFigureDb what the receiver itself adds */
+/** A receiver's noise floor for a bandwidth and noise figure. */
 export function noiseFloorDbm(bandwidthHz: number, noiseFigureDb: number): number {
   return THERMAL_DBM_PER_HZ + 10 * log10(bandwidthHz) + noiseFigureDb;
 }
@@ -39,7 +37,7 @@ export function sensitivityDbm(spreadingFactor: number, bandwidthHz: number, noi
   return noiseFloorDbm(bandwidthHz, noiseFigureDb) + demodulationThresholdDb(spreadingFactor);
 }
 
-/** The chance that a frame arrives which nothing but noise disturbs, 0 to 1. */
+/** Frame success probability without interference. */
 export function chanceInNoise(signalToNoiseDb: number, spreadingFactor: number): number {
   const shareOfWidth = (signalToNoiseDb - demodulationThresholdDb(spreadingFactor)) / DEMODULATION_WIDTH_DB;
   return Math.min(1, Math.max(0, 1 + shareOfWidth));

@@ -1,7 +1,6 @@
 /**
- * Frames from gateways to devices that sleep: each waits until the gateway has heard its device, and leaves as one of the
- * device's windows opens. A transmission of a device brings it one frame at most. Where several gateways have one, that which
- * hears the device best sends it, as a network server would choose.
+ * Schedules downlinks to class A devices. A frame waits for an uplink and is sent in one of the following receive windows, at most one per
+ * uplink. If several gateways have a frame, the one with the best link sends it, as a network server would choose.
  */
 
 import { stored } from "../../base/stored.ts";
@@ -10,38 +9,40 @@ import { ANSWER_AFTER_US } from "./class-a.ts";
 import type { Flight, Sending } from "./flight.ts";
 import type { Windows } from "./windows.ts";
 
-/** How a device sent last. */
+/** Parameters of a device's last uplink. */
 export type Uplink = Pick<Sending, "spreadingFactor" | "channel">;
 
-/** What a gateway has for a device, and when it heard it last. */
+/** A gateway's queue for one device, and that device's last uplink. */
 interface Line {
   readonly gateway: number;
   readonly device: number;
-  /** Numbers of frames, the oldest first. */
+  /** Frame indices, oldest first. */
   readonly waiting: number[];
   heardUs: number;
   spreadingFactor: number;
   channel: number;
-  /** Whether a frame is to leave in one of the windows to come, or has left in one. */
+  /** Whether a frame is scheduled for, or was sent in, this uplink's windows. */
   isPlanned: boolean;
 }
 
-/** What downlinks stand on. */
 export interface DownlinkParts {
   readonly kernel: Kernel;
-  /** Frames that may wait for each device. */
+  /** Queue capacity per device. */
   readonly queueFrames: number;
   readonly windows: Pick<Windows, "laterUs" | "secondFactorOf">;
-  /** Whether a frame is meant for the windows to come only, and dropped after them. */
+  /** Whether a frame is dropped if it misses the next windows. */
   isFleeting(): boolean;
-  /** How well a gateway hears a device, in any unit. */
+  /** Link quality, in any unit. */
   quality(gateway: number, device: number): number;
   /**
-   * Sends a frame as a window opens. Returns false where the gateway cannot: it is sending, or may not.
-   * @param secondFactor the spreading factor of the second window; `undefined`: it is the first
+   * Sends a frame as a window opens. Returns false if the gateway is transmitting or duty-cycle limited.
+   * @param secondFactor the RX2 spreading factor; `undefined` for RX1
    */
   answer(gateway: number, index: number, uplink: Uplink, secondFactor: number | undefined): boolean;
-  /** A frame is not sent. @param isRedundant since another gateway sends one */
+  /**
+   * Drops a frame.
+   * @param isRedundant true if another gateway sends one
+   */
   drop(gateway: number, index: number, isRedundant: boolean): void;
 }
 
@@ -58,7 +59,7 @@ export class Downlinks {
     });
   }
 
-  /** A gateway has a frame for a device. Returns false where too many wait. */
+  /** Queues a frame. Returns false if the queue is full. */
   hold(gateway: number, device: number, index: number): boolean {
     const line = this.lineOf(gateway, device);
     if (line.waiting.length >= this.parts.queueFrames) return false;
@@ -67,7 +68,6 @@ export class Downlinks {
     return true;
   }
 
-  /** A gateway has heard a device, whose windows follow. */
   heard(gateway: number, { transmitter, endUs, spreadingFactor, channel }: Flight): void {
     const line = this.lineOf(gateway, transmitter);
     line.heardUs = endUs + this.parts.windows.laterUs(transmitter);
@@ -77,7 +77,10 @@ export class Downlinks {
     this.plan(line);
   }
 
-  /** A gateway is down: it forgets what it had for devices. @param release what it forgets */
+  /**
+   * Discards the queues of a gateway that has gone down.
+   * @param release called for each frame
+   */
   forget(gateway: number, release: (index: number) => void): void {
     for (const ofDevice of this.lines.values()) {
       const line = ofDevice.get(gateway);
@@ -87,7 +90,7 @@ export class Downlinks {
     }
   }
 
-  /** The next window that is still to come, if there is something to say. */
+  /** Schedules the next remaining window if a frame is waiting. */
   private plan(line: Line): void {
     const { kernel } = this.parts;
     if (line.isPlanned || line.waiting.length === 0) return;
@@ -115,7 +118,7 @@ export class Downlinks {
     else line.isPlanned = false;
   }
 
-  /** Whether another gateway, which heard the same transmission better, answers it. */
+  /** Whether a gateway with a better link answers the same uplink. */
   private isRedundant({ gateway, device, heardUs }: Line): boolean {
     const { quality } = this.parts;
     const own = quality(gateway, device);

@@ -1,28 +1,28 @@
 /**
- * How long a node has to leave a band alone: until its next allowance, as LoRaWAN's devices do, until the last hour has room for
- * the next frame, as meshes do, or after each frame in proportion to it, as older devices of LoRaWAN do.
+ * Regulatory duty-cycle limits: an hourly allowance (LoRaWAN), a sliding hour (meshes), or an off-time proportional to each frame (older
+ * LoRaWAN).
  */
 import { OBSERVATION_US, silenceUs } from "./regions.ts";
 
-/** `allowance`: by what was sent of an hour's; `silence`: after each frame; `hour`: by what was sent in the last hour; `none`: never. */
+/** `allowance`: an hourly budget. `silence`: off-time after each frame. `hour`: a sliding hour. `none`: no limit. */
 export type DutyRule = "allowance" | "silence" | "hour" | "none";
 
 const MINUTE_US = 60_000_000;
 const MINUTES = OBSERVATION_US / MINUTE_US;
 
 export interface DutyCycle {
-  /** From when on a node may send a frame of this length in a band, µs; not after the present: at once. `Infinity`: never. */
+  /** Earliest time at which a node may send this frame in the band: at once if not after `nowUs`, never if `Infinity`. */
   opensUs(node: number, band: number, airtimeUs: number, nowUs: number): number;
-  /** A frame of this length begins. */
+  /** Records the start of a frame. */
   sent(node: number, band: number, airtimeUs: number, nowUs: number): void;
-  /**
-   * The node has lost its memory, and with it what it had sent (LoRaMac-node v4.7, LoRaMac.c: RegionBands; Meshtastic, airtime.h:
-   * utilizationTX).
-   */
+  /** Clears a node's history, which a reboot loses (LoRaMac-node v4.7, LoRaMac.c: RegionBands; Meshtastic, airtime.h: utilizationTX). */
   forget(node: number): void;
 }
 
-/** @param shares of time, by band */
+/**
+ * Creates the limiter for a rule.
+ * @param shares permitted duty cycle per band
+ */
 export function dutyCycleOf(rule: DutyRule, nodes: number, shares: readonly number[]): DutyCycle {
   if (rule === "none" || shares.every((share) => share >= 1)) return { opensUs: () => 0, sent() {}, forget() {} };
   if (rule === "allowance") return new Allowance(nodes, shares);
@@ -30,12 +30,12 @@ export function dutyCycleOf(rule: DutyRule, nodes: number, shares: readonly numb
 }
 
 /**
- * An hour's allowance, which may be spent at once; the first frame after an hour brings the next (LoRaMac-node v4.7,
- * RegionCommon.c: `UpdateTimeCredits`).
+ * An hourly allowance that may be spent at once; the first frame after an hour renews it (LoRaMac-node v4.7, RegionCommon.c:
+ * `UpdateTimeCredits`).
  */
 class Allowance implements DutyCycle {
   private readonly shares: readonly number[];
-  /** By node and band: since when the allowance holds, and what was spent of it, µs. */
+  /** Per node and band: start of the allowance, and airtime spent. */
   private readonly sinceUs: Float64Array;
   private readonly spentUs: Float64Array;
 
@@ -93,12 +93,12 @@ class Silence implements DutyCycle {
 }
 
 /**
- * What was sent in each of the last sixty minutes, the present one included (Meshtastic, airtime.cpp). As there, the first of them
- * is forgotten up to a minute early, so that a node may exceed what the law allows by what it sent in one minute.
+ * A sliding hour in 60 one-minute buckets, including the current one (Meshtastic, airtime.cpp). As there, the oldest expires up to a minute
+ * early, so a node can exceed the limit by one minute's traffic.
  */
 class HourlyBudget implements DutyCycle {
   private readonly shares: readonly number[];
-  /** By node and band, then by minute: which minute of the run it is, and how long the node sent in it, µs. */
+  /** Per node, band and bucket: the absolute minute, and its airtime. */
   private readonly minutes: Int32Array;
   private readonly sentUs: Float32Array;
 
@@ -116,7 +116,7 @@ class HourlyBudget implements DutyCycle {
     let usedUs = 0;
     for (let place = first; place < first + MINUTES; place++)
       if (this.minutes[place] > present - MINUTES) usedUs += this.sentUs[place];
-    // The oldest minutes go first.
+    // The oldest minutes expire first.
     for (let minute = present - MINUTES + 1; minute <= present; minute++) {
       if (usedUs <= mostUs) return minute + MINUTES - 1 <= present ? nowUs : (minute + MINUTES - 1) * MINUTE_US;
       const place = first + (((minute % MINUTES) + MINUTES) % MINUTES);

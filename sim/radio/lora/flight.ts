@@ -1,13 +1,13 @@
-/** A LoRa frame on the air: who is locked on it, and for how long it may disturb others. */
+/** A LoRa transmission: its parameters, timing and locked receivers. */
 
-/** How a frame is sent. */
+/** Radio parameters of one transmission. */
 export interface Sending {
   readonly spreadingFactor: number;
   readonly bandwidthHz: number;
   readonly channel: number;
-  /** From a gateway of LoRaWAN to a device: with inverted chirps, which gateways do not hear, as devices do not hear each other. */
+  /** LoRaWAN downlinks use inverted chirps, so gateways do not receive each other, nor do devices. */
   readonly isDownlink: boolean;
-  /** Which part of full power it has; left out: all of it. */
+  /** Fraction of full transmit power. Default: 1. */
   readonly strength?: number;
 }
 
@@ -15,9 +15,9 @@ const NONE: Int32Array = new Int32Array(0);
 
 export class Flight implements Sending {
   transmitter = -1;
-  /** The addressee, or −1 for all. */
+  /** The destination, or −1 for broadcast. */
   to = -1;
-  /** The number of its frame, where its sender keeps it. */
+  /** Index of the frame in the sender's pool. */
   frame = -1;
   spreadingFactor = 0;
   bandwidthHz = 0;
@@ -25,23 +25,26 @@ export class Flight implements Sending {
   isDownlink = false;
   strength = 0.5;
   startUs = 0.5;
-  /** From when on the rest of the preamble is what a receiver needs. */
+  /** Last moment that leaves enough preamble to lock on. */
   lockUs = 0.5;
   endUs = 0.5;
   isOver = true;
-  /** The links over which receivers are locked on it, and in which of its lives each receiver was. */
+  /** Links to the locked receivers, and each receiver's epoch at lock time. */
   links: Int32Array = NONE;
   lives: Int32Array = NONE;
   locked = 0;
 }
 
-/** Flights that are on the air, or that have disturbed one that is; nothing is allocated once there are enough. */
+/** Pool of the transmissions that are on the air or overlap one that is. Allocation-free once warm. */
 export class Flights {
-  /** In the order in which they began. */
+  /** In order of start time. */
   readonly known: Flight[] = [];
   private readonly free: Flight[] = [];
 
-  /** A flight to be filled in. @param receivers how many may lock on it at most */
+  /**
+   * Returns a transmission to fill in.
+   * @param receivers maximum number of locked receivers
+   */
   take(receivers: number): Flight {
     const flight = this.free.pop() ?? new Flight();
     if (flight.links.length < receivers) {
@@ -54,7 +57,7 @@ export class Flights {
     return flight;
   }
 
-  /** Forgets those that are over and overlap with none that is not. */
+  /** Recycles finished transmissions that overlap no ongoing one. */
   tidy(): void {
     const { known, free } = this;
     let firstUs = Number.POSITIVE_INFINITY;

@@ -1,4 +1,4 @@
-/** Which receivers of a LoRa frame lose it to other frames: the published capture rules, applied when the frame is over. */
+/** LoRa interference: applies the capture model at the end of a frame to find which receivers lose it. */
 
 import { fromDecibel } from "../../base/maths.ts";
 import type { RadioRows } from "../../net/air/radio-rows.ts";
@@ -15,11 +15,11 @@ export class Interference {
   private readonly powers: LinkPowers;
   private readonly isWhole: boolean;
   private readonly sparesPreamble: boolean;
-  /** The least linear ratio of signal to interference, by the wanted spreading factor, then the other. */
+  /** Minimum linear SIR, by wanted and then interfering spreading factor. */
   private readonly ratios: Float64Array;
-  /** By receiver of the frame at hand: interference of one spreading factor, units, over the frame's length. */
+  /** Per receiver of the current frame: interference power of one spreading factor. */
   private readonly sums: Float64Array;
-  /** Frames that overlapped with the one at hand, and with which part of their power they count. */
+  /** Overlapping frames and their power weights. */
   private readonly others: Flight[] = [];
   private readonly weights: number[] = [];
   /** 1 where the frame is lost. */
@@ -37,7 +37,7 @@ export class Interference {
     this.isLost = new Uint8Array(longestRow);
   }
 
-  /** Judges the frame at all who are locked on it: the answers stand in {@link isLost}, in the order of its links. */
+  /** Fills {@link isLost} for all locked receivers, in the order of the frame's links. */
   judge(flight: Flight, known: readonly Flight[]): void {
     const { isLost, others, weights } = this;
     isLost.fill(0, 0, flight.locked);
@@ -69,14 +69,14 @@ export class Interference {
     for (let i = 0; i < locked; i++) if (power[links[i]] < ratio * sums[i]) isLost[i] = 1;
   }
 
-  /** With which part of its power another frame counts. */
+  /** The fraction of another frame's power that counts as interference. */
   private weight(flight: Flight, other: Flight): number {
     if (other === flight || other.channel !== flight.channel) return 0;
     const fromUs = Math.max(flight.startUs, other.startUs);
     const toUs = Math.min(flight.endUs, other.endUs);
     if (toUs <= fromUs) return 0;
     if (!this.isWhole) return (toUs - fromUs) / (flight.endUs - flight.startUs);
-    // As LoRaSim has it, neither frame is lost where the later one still has the preamble that it needs.
+    // As in LoRaSim, neither frame is lost if the later one keeps enough preamble.
     const neededUs = other.startUs > flight.startUs ? other.lockUs : flight.lockUs;
     return this.sparesPreamble && toUs <= neededUs ? 0 : 1;
   }

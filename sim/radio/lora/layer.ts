@@ -1,4 +1,4 @@
-/** The physical layer of LoRa, as the radios of a network are set. */
+/** The configuration that determines the physical layer. */
 import type { PhysicalLayer } from "../../net/air/physical-layer.ts";
 import { airtimeUs } from "./airtime.ts";
 import { type CaptureRule, captureRatioDb } from "./capture.ts";

@@ -1,9 +1,9 @@
-/** The power at which one node receives another: what interference needs, out of the order of rows. */
+/** Received power by node pair, for the random access that interference calculation needs. */
 
 import type { RadioRows } from "../../net/air/radio-rows.ts";
 import { edgeAmong, edgeOf } from "../../net/air/rows.ts";
 
-/** With more nodes than these a table of all pairs would take more than 64 MB, and powers are searched for. Own choice. */
+/** Above this, a table of all pairs would exceed 64 MB, so the rows are searched instead. Our choice. */
 const TABULATED_NODES = 4096;
 
 export class LinkPowers {
@@ -20,7 +20,7 @@ export class LinkPowers {
     this.table = table;
   }
 
-  /** Units of power; 0 where nothing arrives. */
+  /** Linear power units; 0 if there is no link. */
   at(transmitter: number, receiver: number): number {
     const { table, rows } = this;
     if (table !== undefined) return table[transmitter * rows.nodes + receiver];
@@ -30,10 +30,7 @@ export class LinkPowers {
     return other < 0 ? 0 : power[other];
   }
 
-  /**
-   * Adds the power at which receivers hear a transmitter, times a weight, to a sum for each; or, where `isLargest`, keeps the
-   * larger of the two. The receivers are those of the first `count` links.
-   */
+  /** Accumulates a transmitter's weighted power at the receivers of the first `count` links: the sum, or the maximum if `isLargest`. */
   addTo(
     sums: Float64Array,
     transmitter: number,

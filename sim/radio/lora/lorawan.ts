@@ -1,4 +1,4 @@
-/** LoRaWAN's data rates, and how the radios of a mesh would be set in a network of LoRaWAN. */
+/** LoRaWAN data rates, and conversion of mesh settings to a LoRaWAN network. */
 import type { Values } from "../../base/parameters.ts";
 import type { NetworkServer } from "../radio-model.ts";
 import { LORAWAN_DBM } from "./power.ts";
@@ -20,9 +20,8 @@ export function isLorawan(preset: PresetName): boolean {
 }
 
 /**
- * The network server of LoRaWAN. Its devices sleep, and nodes of a mesh listen all the time: where both are compared, that would
- * decide instead of what they send. Unless a mesh is asked for, all are then devices of one network, each at the fastest data rate
- * that serves it.
+ * The LoRaWAN network server. Its devices sleep while mesh nodes always listen, which would dominate any comparison. Unless the scenario
+ * asks for a mesh, all protocols therefore run on LoRaWAN devices, each at its fastest usable data rate.
  */
 export const lorawanServer: NetworkServer<LoraSpec> = {
   mediumOf: (spec) => spec.lorawan?.() ?? spec,
@@ -33,7 +32,7 @@ export const lorawanServer: NetworkServer<LoraSpec> = {
   },
 };
 
-/** The most that an application may send at each spreading factor that devices may use on channels of this width, bytes. */
+/** Maximum application payload in bytes, by spreading factor, for a bandwidth. */
 export function payloadsByFactor(region: RegionName, bandwidthHz: number): ReadonlyMap<number, number> {
   const presets: readonly Preset[] = Object.values(presetsByRegion[region]);
   return new Map(
@@ -45,10 +44,7 @@ export function payloadsByFactor(region: RegionName, bandwidthHz: number): Reado
   );
 }
 
-/**
- * Settings for the same places with LoRaWAN instead of a mesh: its network server chooses the data rates. Region, receivers and
- * power stay, as far as the power is allowed there.
- */
+/** Converts mesh settings to LoRaWAN with ADR. Region, receivers and transmit power are kept, the last up to the legal limit. */
 export function lorawanBeside(settings: Settings): Settings {
   const name = settings.region === "none" ? "eu868" : settings.region;
   const { bandwidthHz } = presetsByRegion[name].DR0;

@@ -1,4 +1,4 @@
-/** LoRa radios as a medium. */
+/** Creates the LoRa medium: reachability, airtime limits and link layer. */
 
 import { type Board, radioOf } from "../../../models/board/board.ts";
 import { US_PER_S } from "../../base/units.ts";
@@ -23,7 +23,7 @@ export function loraMedium(spec: LoraSpec): Medium {
     queueFrames: spec.queueFrames,
     reachability: () => loraReachability(spec),
     ...hearersIn(rows),
-    // In its windows, too, a device listens idly where nothing comes.
+    // Empty receive windows count as idle listening too.
     isAlwaysOn: () => true,
     sleepsUnasked: (node) => spec.isDevice?.[node] === 1 && spec.downlink?.deviceClass === "A",
     wakeC: (_, board) => wakeC(board),
@@ -46,13 +46,13 @@ function slowRadio(spec: LoraSpec): SlowRadio {
 function hourlyAirtime({ dutyRule, channels, shares, downlink }: LoraSpec): Pick<Medium, "hourlyAirtimeUs"> {
   const bands = new Set(channels.map(({ band }) => band));
   if (downlink !== undefined) bands.add(downlink.second.band);
-  // An hour may hold the end of one allowance and the beginning of the next.
+  // One hour can span two allowances.
   const allowances = dutyRule === "allowance" ? 2 : 1;
   const share = [...bands].reduce((sum, band) => sum + shares[band], 0);
   return dutyRule === "none" || share >= 1 ? {} : { hourlyAirtimeUs: allowances * share * OBSERVATION_US };
 }
 
-/** From the radio's sleep to standby. Radios that always listen wake once. */
+/** Charge from sleep to standby. Always-on radios wake only once. */
 function wakeC(board: Board): number {
   const { standbyA, wakeUs } = radioOf(board, "lora");
   return ((standbyA - board.sleepA) * wakeUs) / US_PER_S;

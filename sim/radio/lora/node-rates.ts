@@ -1,22 +1,22 @@
-/** With which data rate and power each device of LoRaWAN sends, where its network server chooses them during the run. */
+/** LoRaWAN adaptive data rate (ADR): each device's data rate and power, as set by the network server during a run. */
 
 import type { DataRates, LorawanRadio } from "../../base/lorawan-radio.ts";
 import { fromDecibel } from "../../base/maths.ts";
 import type { EnergyLedger } from "../../energy/ledger.ts";
 import { demodulationThresholdDb } from "./demodulation.ts";
 
-/** Among what a network server chooses. */
+/** The range that ADR chooses from. */
 export interface RateRange {
-  /** Spreading factors: of the slowest data rate, and of the fastest. */
+  /** Spreading factors of the slowest and the fastest data rate. */
   readonly slowest: number;
   readonly fastest: number;
-  /** By spreading factor: the longest frame, header and all, bytes. */
+  /** Maximum frame length including the header, by spreading factor. */
   readonly longestFrameBytes: readonly number[];
   readonly weakestPower: number;
   readonly joinShares?: readonly number[] | undefined;
 }
 
-/** From one power to the next (LoRaWAN Regional Parameters 1.0.3, TXPower). */
+/** Transmit power step (LoRaWAN Regional Parameters 1.0.3, TXPower). */
 const POWER_STEP_DB = 2;
 
 export class NodeRates {
@@ -25,20 +25,20 @@ export class NodeRates {
   private readonly ledger: Pick<EnergyLedger, "setPowerBelowFull">;
   private readonly factors: Uint8Array;
   private readonly powers: Uint8Array;
-  /** With which spreading factor each node's last frame went. */
+  /** Per node: spreading factor of its last frame. */
   private readonly sentWith: Uint8Array;
   private readonly isJoining: Uint8Array;
-  /** The fastest data rate that each node was told to send at, and the fastest at which it has sent. */
+  /** Per node: the fastest data rate commanded, and the fastest used. */
   private readonly toldRates: Uint8Array;
   private readonly sentRates: Uint8Array;
-  /** How many frames each node has sent since that, and for how long, µs. */
+  /** Per node: frames and airtime since reaching that rate. */
   private readonly frames: Uint32Array;
   private readonly airtimesUs: Float64Array;
-  /** The same before that; requests to join add to the time alone. */
+  /** The same before reaching it; join requests add only airtime. */
   private readonly earlierFrames: Uint32Array;
   private readonly earlierUs: Float64Array;
 
-  /** @param factors with which nodes send until they are told otherwise */
+  /** @param factors initial spreading factors */
   constructor(range: RateRange, factors: Uint8Array, ledger: Pick<EnergyLedger, "setPowerBelowFull">) {
     const { slowest, fastest, weakestPower, joinShares } = range;
     this.range = range;
@@ -60,7 +60,7 @@ export class NodeRates {
     };
   }
 
-  /** What a node's protocol sees of it. */
+  /** The interface that a node's protocol uses. */
   of(node: number): LorawanRadio {
     return {
       dataRates: this.told,
@@ -77,7 +77,7 @@ export class NodeRates {
     if (!isToJoin) this.toldRates[node] = Math.max(this.toldRates[node], dataRate);
   }
 
-  /** The node's spreading factor, or the slowest one that holds so many bytes. */
+  /** The node's spreading factor, or the slowest one that fits the frame. */
   factorFor(node: number, bytes: number): number {
     const { fastest, longestFrameBytes } = this.range;
     let factor = this.factors[node];
@@ -85,12 +85,11 @@ export class NodeRates {
     return factor;
   }
 
-  /** A frame of the node leaves. */
   sending(node: number, spreadingFactor: number, airtimeUs: number): void {
     this.sentWith[node] = spreadingFactor;
     this.ledger.setPowerBelowFull(node, this.belowFullDb(node));
     if (this.isJoining[node] === 1) {
-      // Who joins again does so for a reason that may come back.
+      // Only the first join is a one-off cost; rejoins may recur.
       if (this.frames[node] === 0) this.earlierUs[node] += airtimeUs;
       return;
     }
@@ -99,7 +98,7 @@ export class NodeRates {
     this.airtimesUs[node] += airtimeUs;
   }
 
-  /** The node sends faster than ever: servers take several steps until they have heard enough of it. */
+  /** Records a new fastest rate. Servers converge in several steps. */
   private settle(node: number): void {
     this.sentRates[node] = this.toldRates[node];
     this.earlierFrames[node] += this.frames[node];
@@ -108,18 +107,18 @@ export class NodeRates {
     this.airtimesUs[node] = 0;
   }
 
-  /** For how much longer a node sent until its data rate was the fastest than if its frames had been as long as those since, µs. */
+  /** Extra airtime spent before ADR converged, relative to the mean frame since. */
   settlingUs(node: number): number {
     if (this.frames[node] === 0) return 0;
     return Math.max(0, this.earlierUs[node] - (this.earlierFrames[node] * this.airtimesUs[node]) / this.frames[node]);
   }
 
-  /** How far below full power the node sends, dB. */
+  /** Transmit power reduction. */
   belowFullDb(node: number): number {
     return this.powers[node] * POWER_STEP_DB;
   }
 
-  /** Which part of full power that is. */
+  /** Transmit power as a fraction of the maximum. */
   strength(node: number): number {
     return fromDecibel(-this.belowFullDb(node));
   }

@@ -1,4 +1,4 @@
-/** From the settings of LoRa to a medium. */
+/** Builds a LoRa network spec from the settings and the site. */
 
 import { fromDecibel } from "../../base/maths.ts";
 import type { Values } from "../../base/parameters.ts";
@@ -15,17 +15,20 @@ import { type Region, regions } from "./regions.ts";
 import type { parameters } from "./settings.ts";
 import type { LoraSpec } from "./spec.ts";
 
-/** A frame bears others of its kind that are 6 dB weaker, by the strictest of the published thresholds. */
+/** A frame survives same-factor interference 6 dB weaker, by the strictest published threshold. */
 const HARMLESS_DB = 6;
-/** The share of time for which those left out are on the air. Own choice: 1 %, what most of Europe's bands allow. */
+/** Assumed duty cycle of pruned transmitters. Our choice: 1 %, the limit in most European bands. */
 const ACTIVITY = 0.01;
 
 type Settings = Values<typeof parameters>;
 
-/** How far above the demodulator's threshold an adaptive data rate stays (The Things Stack, adr.go: DefaultADRMargin). */
+/** ADR margin above the demodulation threshold (The Things Stack, adr.go: DefaultADRMargin). */
 const MARGIN_DB = 15;
 
-/** @throws RadioError where settings do not go together */
+/**
+ * Builds the network spec for a site.
+ * @throws RadioError for inconsistent settings
+ */
 export function planLora(radio: Settings, site: RadioSite): LoraSpec {
   const plan = planOf(radio);
   const spec = specOf(radio, plan, site);
@@ -58,7 +61,7 @@ function specOf(radio: Settings, plan: LoraPlan, site: RadioSite): LoraSpec {
     faint: { belowNoiseDb: HARMLESS_DB - lockThresholdDb, activity: ACTIVITY },
   });
   const spreadingFactors = adaptedFactors(rows, vertices, modulation.spreadingFactor, slowest);
-  // Devices alike send messages alike: the slowest decides how long these may be.
+  // All devices send the same messages, so the slowest sets the payload limit.
   const payloadBytes = isLorawan ? payloads.get(Math.max(...spreadingFactors)) : undefined;
   return {
     kind: "lora",
@@ -99,8 +102,8 @@ function rateRange(
 }
 
 /**
- * To each device the lowest spreading factor at which the gateway that hears it best has a margin, within these bounds:
- * on what a network server settles, for protocols that have none.
+ * Steady-state ADR for protocols without a network server: each device's lowest spreading factor in the range that leaves the margin at its
+ * best gateway.
  */
 function adaptedFactors(
   rows: RadioRows,

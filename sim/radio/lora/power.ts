@@ -2,12 +2,12 @@
 import { type Board, radioOf } from "../../../models/board/board.ts";
 import type { LoraPlan } from "./radio-plan.ts";
 
-/** ETSI EN 300 220-2: 25 mW are allowed in all bands. */
+/** Default LoRaWAN power. ETSI EN 300 220-2 allows 25 mW in all bands. */
 export const LORAWAN_DBM = 14;
 
 /**
- * In a mesh as much as the region allows and the radio has (Meshtastic 2.7, RadioInterface.cpp: `limitPower`; MeshCore 1.17 has the most
- * of each board, `LORA_TX_POWER`). Of several kinds of boards the weakest decides, since all nodes send alike here.
+ * Default transmit power. Meshes use the maximum that region and radio allow (Meshtastic 2.7, RadioInterface.cpp: `limitPower`; MeshCore
+ * 1.17 uses each board's maximum, `LORA_TX_POWER`). All nodes use the same power, so the weakest board sets it.
  * @param boards of all nodes, each with a LoRa radio
  */
 export function usualPowerDbm({ network, mostDbm }: LoraPlan, boards: readonly Board[]): number {

@@ -1,11 +1,11 @@
-/** Settings of LoRa radios under the names by which people know them. */
+/** Named LoRa presets of Meshtastic, MeshCore and LoRaWAN. */
 import type { Modulation } from "./modulation.ts";
 import type { RegionName } from "./regions.ts";
 
-/** A mesh whose nodes talk to each other, or devices that talk to gateways. */
+/** Modulation and network type of a preset. */
 export interface Preset extends Modulation {
   readonly network: "mesh" | "lorawan";
-  /** The most that an application may send in a frame of LoRaWAN, bytes; left out: what a LoRa frame holds. */
+  /** Maximum LoRaWAN application payload. Default: the limit of a LoRa frame. */
   readonly payloadBytes?: number;
 }
 
@@ -13,7 +13,7 @@ const KHZ = 1000;
 
 /** Meshtastic's preamble is longer than usual, so that receivers may sleep longer (RadioInterface.h). */
 const MESH_PREAMBLE = 16;
-/** LoRaWAN's (LoRaWAN Regional Parameters, 2.4.1 and 2.5.1). */
+/** LoRaWAN Regional Parameters, 2.4.1 and 2.5.1. */
 const LORAWAN_PREAMBLE = 8;
 
 function mesh(spreadingFactor: number, bandwidthKhz: number, codingRate: number): Preset {
@@ -102,7 +102,7 @@ export const PRESET_NAMES = [
 ] as const;
 export type PresetName = (typeof PRESET_NAMES)[number];
 
-/** A preset in a region; `undefined` where the region has none of this name. */
+/** Looks up a preset; `undefined` if the region lacks it. */
 export function presetIn(region: RegionName, name: PresetName): Preset | undefined {
   const presets: { readonly [name in PresetName]?: Preset } = presetsByRegion[region];
   return presets[name];

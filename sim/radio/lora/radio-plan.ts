@@ -1,4 +1,4 @@
-/** What settings of LoRa radios come to: a preset and a region settle what is left out. */
+/** Resolves LoRa settings into a full configuration, with defaults from the preset and the region. */
 import type { Values } from "../../base/parameters.ts";
 import { RadioError } from "../radio-site.ts";
 import { airtimeUs, MAX_PAYLOAD_BYTES } from "./airtime.ts";
@@ -11,37 +11,40 @@ import { GATEWAY_DEMODULATORS, LORAWAN_HEADER_BYTES, MESH_HEADER_BYTES, type par
 
 type Settings = Values<typeof parameters>;
 
-/** How the radios of a network are set. */
+/** Resolved configuration of a LoRa network. */
 export interface LoraPlan {
   readonly network: Preset["network"];
   readonly modulation: Modulation;
-  /** The channels, Hz, and the band of each; where there are no rules all have one band of their own. */
+  /** Channel frequencies and their band indices; with region `none`, all share one unlimited band. */
   readonly channelsHz: readonly number[];
   readonly channelBands: readonly number[];
-  /** The share of time in which one node may send, by band. */
+  /** Permitted duty cycle per band. */
   readonly shares: readonly number[];
   readonly dutyRule: DutyRule;
-  /** The most that is allowed on all channels, dBm. */
+  /** Highest power allowed on all channels. */
   readonly mostDbm: number;
   readonly isPatient: boolean;
   readonly access: "aloha" | "cad";
-  /** In LoRaWAN: when devices listen, and to what. */
+  /** LoRaWAN only. */
   readonly downlink: Downlink | undefined;
   /** How many frames a gateway can receive at once. */
   readonly gatewayDemodulators: number;
   readonly headerBytes: number;
-  /** Header and payload, bytes. */
+  /** Header plus payload. */
   readonly longestFrameBytes: number;
 }
 
 const NO_LIMIT: SubBand = { fromHz: 0, toHz: Number.POSITIVE_INFINITY, share: 1, mostDbm: Number.POSITIVE_INFINITY };
 const KHZ = 1000;
 const US_PER_MS = 1000;
-/** From this width on a signal need not hop (47 CFR 15.247 (a)(2)). */
+/** From this bandwidth on, frequency hopping is not required (47 CFR 15.247 (a)(2)). */
 const WIDE_HZ = 500_000;
 const MHZ = 1e6;
 
-/** @throws RadioError where a region lacks the preset, or does not allow what is asked for */
+/**
+ * Resolves the settings.
+ * @throws RadioError if the region lacks the preset or forbids the settings
+ */
 export function planOf(settings: Settings): LoraPlan {
   const { region: name } = settings;
   const regionName = name === "none" ? "eu868" : name;
@@ -98,7 +101,7 @@ export function planOf(settings: Settings): LoraPlan {
   };
 }
 
-/** Presets keep to the dwell time; what is set beside them may not. */
+/** Presets respect the dwell time, but overrides may not. */
 function checkDwell({ dwellUs }: Region, modulation: Modulation, frameBytes: number): void {
   if (dwellUs === undefined || modulation.bandwidthHz >= WIDE_HZ) return;
   const lastsUs = airtimeUs(modulation, frameBytes);

@@ -1,4 +1,4 @@
-/** LoRa, as others know it. */
+/** The LoRa radio model: its entry in the radio catalogue. */
 import { USUAL_FIRMWARE } from "../../../models/board/under-firmware.ts";
 import { defineRadio } from "../radio-model.ts";
 import { captureRules } from "./capture.ts";
@@ -24,10 +24,10 @@ export const lora = defineRadio({
   plan: planLora,
   medium: loraMedium,
   carriesStreams: false,
-  // No sender waits for a neighbour's wake.
+  // Senders never wait for a neighbour to wake up.
   decisive: [],
   wayToGateway: ({ preset }) => (isLorawan(preset) ? "server" : "flood"),
-  // Devices of LoRaWAN could also speak over others, as a mesh.
+  // A LoRaWAN deployment could also switch to a mesh.
   moreReach: ({ preset }) =>
     isLorawan(preset)
       ? "take a slower radio.preset (DR0) or a mesh's (LongFast)"
@@ -40,7 +40,7 @@ export const lora = defineRadio({
   isDrivable: true,
   underFirmware: (spec, { detectsFrames }): LoraSpec =>
     detectsFrames === false && spec.isAccessLeft ? { ...spec, access: "receiving" } : spec,
-  // Devices of LoRaWAN sleep between messages, and their processors with them.
+  // LoRaWAN devices, including their processors, sleep between messages.
   usualFirmware: ({ downlink }) => (downlink === undefined ? USUAL_FIRMWARE : undefined),
   server: lorawanServer,
   priced: {

@@ -1,4 +1,4 @@
-/** Which LoRa radios reach each other, and how well, where nothing disturbs them. */
+/** LoRa connectivity and link quality without interference. */
 
 import { toDecibel } from "../../base/maths.ts";
 import { edgeOf, receivedDbm } from "../../net/air/rows.ts";
@@ -6,10 +6,10 @@ import type { Reachability } from "../../net/reachability.ts";
 import { chanceInNoise } from "./demodulation.ts";
 import type { LoraSpec } from "./spec.ts";
 
-/** A link counts as one where a frame arrives at least this often in both directions. */
+/** Minimum success probability, in both directions, for a link to count. */
 const WORST_SUCCESS = 0.5;
 
-/** What the radios reach. */
+/** Computes the connectivity graph and mean link losses. */
 export function loraReachability(spec: LoraSpec): Reachability {
   const { nodes } = spec.rows;
   const neighbours = Array.from({ length: nodes }, (_, node) => loraNeighbours(spec, node));
@@ -17,7 +17,7 @@ export function loraReachability(spec: LoraSpec): Reachability {
   return { graph: { order: nodes, neighbours }, meanLoss };
 }
 
-/** The nodes that one can talk with, ascending. */
+/** A node's bidirectional neighbours, ascending. */
 export function loraNeighbours(spec: LoraSpec, node: number): number[] {
   const { start, split, receiver } = spec.rows;
   const found: number[] = [];
@@ -29,7 +29,6 @@ export function loraNeighbours(spec: LoraSpec, node: number): number[] {
   return found;
 }
 
-/** The chance that a frame arrives over a link where nothing but noise disturbs it. */
 function successAlone(spec: LoraSpec, from: number, to: number): number {
   const { rows } = spec;
   const link = edgeOf(rows, from, to);
@@ -39,9 +38,8 @@ function successAlone(spec: LoraSpec, from: number, to: number): number {
 }
 
 /**
- * The spreading factor with which one node sends to another; `undefined` where they do not understand each other. With
- * different ones only a receiver with several demodulators understands, and it answers in kind. Devices of LoRaWAN never hear
- * each other.
+ * The spreading factor used on a link; `undefined` if the nodes are incompatible. Only a receiver with several demodulators accepts other
+ * factors, and it replies with the same one. LoRaWAN devices never receive each other.
  */
 function commonFactor(spec: LoraSpec, from: number, to: number): number | undefined {
   const { spreadingFactors, demodulators, isDevice } = spec;
@@ -52,9 +50,8 @@ function commonFactor(spec: LoraSpec, from: number, to: number): number | undefi
 }
 
 /**
- * How far a frame stands above the noise, dB, in steps of a quarter, as the chips report it (SX1261/2 data sheet, GetPacketStatus:
- * SnrPkt); `undefined` where it cannot be heard.
- * @param belowFullDb how much weaker than usual it was sent
+ * SNR in steps of 0.25 dB, as chips report it (SX1261/2 data sheet, GetPacketStatus: SnrPkt); `undefined` if there is no link.
+ * @param belowFullDb the sender's power reduction
  */
 export function reportedRatioDb({ rows }: LoraSpec, node: number, from: number, belowFullDb = 0): number | undefined {
   const link = edgeOf(rows, from, node);

@@ -1,9 +1,9 @@
-/** What the receiver of each LoRa radio does, and for how long it was busy with frames. */
+/** Receiver state of each LoRa radio: mode, tuning, locks, receive time and channel utilisation. */
 import type { Kernel } from "../../kernel/kernel.ts";
 import { numberOf } from "../../net/outcome.ts";
 import { ChannelUse } from "./channel-use.ts";
 
-/** What a radio does. */
+/** Radio modes. */
 export const MODE = { down: 0, asleep: 1, listening: 2, transmitting: 3 } as const;
 export type Mode = (typeof MODE)[keyof typeof MODE];
 
@@ -15,17 +15,17 @@ const RECEIVER_BUSY = numberOf("receiver-busy");
 export class Receivers {
   readonly mode: Uint8Array;
   readonly use: ChannelUse;
-  /** What each node listens to where it has one demodulator. */
+  /** Tuning of nodes with a single demodulator. */
   readonly spreadingFactor: Uint8Array;
   readonly channel: Uint8Array;
-  /** Frames that each node is locked on. */
+  /** Per node: number of frames locked on to. */
   readonly taken: Uint8Array;
-  /** A reception counts only while its receiver does not transmit, sleep or die: each ends a life, and begins the next. */
+  /** Incremented at every mode change, which invalidates receptions in progress. */
   readonly life: Int32Array;
-  /** What ended the last one that could receive: the number of an outcome. */
+  /** Outcome code for receptions aborted by a mode change. */
   readonly lifeEnd: Uint8Array;
   private readonly clock: Pick<Kernel, "nowUs">;
-  /** Since when a node has been locked on any frame, µs, and for how long it was before. */
+  /** Per node: start of the current lock, and total locked time before it. */
   private readonly sinceUs: Float64Array;
   private readonly receivedUs: Float64Array;
 
@@ -42,33 +42,31 @@ export class Receivers {
     this.receivedUs = new Float64Array(nodes);
   }
 
-  /** A node locks on one more frame. */
   lock(node: number): void {
     if (this.taken[node]++ === 0) this.sinceUs[node] = this.clock.nowUs;
   }
 
-  /** One of them is over. */
   release(node: number): void {
     if (--this.taken[node] === 0) this.book(node);
   }
 
-  /** A node turns to something else, and what it was receiving is lost. */
+  /** Changes a node's mode, aborting any reception. */
   turn(node: number, mode: Mode): void {
     if (this.taken[node] > 0) this.book(node);
     this.taken[node] = 0;
     this.life[node]++;
     this.mode[node] = mode;
-    // Who listens again may have sent while the frame that it missed goes on.
+    // Keep the reason: a node may be listening again before the missed frame ends.
     if (mode !== MODE.listening) this.lifeEnd[node] = this.reasonDeaf(node);
   }
 
-  /** Time for which a node was locked on frames, µs up to the present. */
+  /** Total time that a node has been locked on to frames. */
   lockedUs(node: number): number {
     const presentUs = this.taken[node] > 0 ? this.clock.nowUs - this.sinceUs[node] : 0;
     return this.receivedUs[node] + presentUs;
   }
 
-  /** Why a node does not lock on a frame that it could hear: the number of an outcome. */
+  /** Outcome code for a node that fails to lock on to an audible frame. */
   reasonDeaf(node: number): number {
     const mode = this.mode[node];
     if (mode === MODE.down) return RECEIVER_DOWN;

@@ -1,17 +1,16 @@
 /**
- * Where LoRa radios may send without a licence, and how much.
- *
- * Europe: EN 300 220-2, annex B, and ERC Recommendation 70-03, annex 1; the share of time counts over any hour ("T_obs is a
- * continuous one hour period"). United States: 47 CFR 15.247.
+ * Regional limits on licence-free LoRa: bands, duty cycle and power.
+ * Europe: EN 300 220-2, annex B, and ERC Recommendation 70-03, annex 1; the duty cycle applies to any hour ("T_obs is a continuous one hour
+ * period"). United States: 47 CFR 15.247.
  */
 
-/** A part of the spectrum with rules of its own. */
+/** A sub-band with its own limits. */
 export interface SubBand {
   readonly fromHz: number;
   readonly toHz: number;
-  /** The share of any hour for which one device may send. */
+  /** Maximum duty cycle of one device over any hour. */
   readonly share: number;
-  /** Most radiated power, dBm (of a half-wave dipole in Europe; conducted in the United States). */
+  /** Maximum power: ERP in Europe, conducted in the United States. */
   readonly mostDbm: number;
 }
 
@@ -19,34 +18,33 @@ export interface Region {
   readonly summary: string;
   readonly source: string;
   readonly bands: readonly SubBand[];
-  /** The longest transmission on a narrow channel that is hopped to, µs; left out: there is no such limit. */
+  /** Maximum dwell time on a narrow hopping channel, if limited. */
   readonly dwellUs?: number;
   /**
-   * The eight channels of LoRaWAN that The Things Stack gives a device as it joins, Hz (TheThingsNetwork/lorawan-frequency-plans:
-   * EU_863_870 and US_902_928_FSB_2).
+   * The eight LoRaWAN channels that The Things Stack assigns at join (TheThingsNetwork/lorawan-frequency-plans: EU_863_870 and
+   * US_902_928_FSB_2).
    */
   readonly lorawanHz: readonly number[];
   /**
-   * How many of these, from the first on, a device uses that has not joined yet (LoRaMac-node, RegionEU868.h: JOIN_CHANNELS). In the
-   * United States it is taken to know the network's eight: those that do not try 64.
+   * Before joining, a device uses the first n of these (LoRaMac-node, RegionEU868.h: JOIN_CHANNELS). US devices are assumed to be
+   * configured with the network's eight; unconfigured ones would try 64.
    */
   readonly joinChannels: number;
   /** The weakest TXPower, in steps of 2 dB below the strongest (LoRaMac-node, RegionEU868.h and RegionUS915.h: MIN_TX_POWER). */
   readonly weakestPower: number;
-  /** The bandwidth of answers in the first receive window, Hz. */
+  /** RX1 bandwidth. */
   readonly answerBandwidthHz: number;
-  /** The channel of LoRaWAN's second receive window, Hz, and its spreading factor and bandwidth. */
+  /** RX2 parameters. */
   readonly secondWindow: {
     readonly frequencyHz: number;
     readonly spreadingFactor: number;
     readonly bandwidthHz: number;
-    /** Network servers that answer devices with another one once these have joined. */
+    /** RX2 spreading factor after joining, for network servers that change it. */
     readonly joinedFactors?: { readonly [server: string]: number };
   };
   /**
-   * By data rate: how many of 20 requests to join go at it (Lora-net/SWL2001 v4.8.0, region_eu_868_defs.h:
-   * JOIN_DR_DISTRIBUTION_EU_868); left out: all at the slowest. In the United States half of them take a channel of 500 kHz, which
-   * devices do not use here.
+   * Join requests out of 20 sent at each data rate (Lora-net/SWL2001 v4.8.0, region_eu_868_defs.h: JOIN_DR_DISTRIBUTION_EU_868). Default:
+   * all at the slowest. In the United States half of them use a 500 kHz channel, which is not modelled.
    */
   readonly joinShares?: readonly number[];
   /** The default channel of LoRa meshes, Hz. */
@@ -55,7 +53,7 @@ export interface Region {
 
 const MHZ = 1e6;
 
-/** The observation period of a share of time, µs (ERC Recommendation 70-03). */
+/** Observation period of the duty cycle (ERC Recommendation 70-03). */
 export const OBSERVATION_US = 3_600_000_000;
 
 export const regions = {
@@ -102,13 +100,13 @@ export const regions = {
 
 export type RegionName = keyof typeof regions;
 
-/** The band that a signal of this width lies in as a whole, or `undefined`. */
+/** The sub-band that contains the whole signal, or `undefined`. */
 export function bandOf(region: Region, frequencyHz: number, bandwidthHz: number): SubBand | undefined {
   const half = bandwidthHz / 2;
   return region.bands.find(({ fromHz, toHz }) => frequencyHz - half >= fromHz && frequencyHz + half <= toHz);
 }
 
-/** How long a band is closed to a device of LoRaWAN after a frame of this length, µs (LoRaMac-node, RegionCommon.c). */
+/** A LoRaWAN device's off-time in a band after a frame (LoRaMac-node, RegionCommon.c). */
 export function silenceUs(airtimeUs: number, share: number): number {
   return Math.ceil(airtimeUs / share) - airtimeUs;
 }

@@ -6,8 +6,8 @@ import type { LoraSpec } from "./spec.ts";
 import { firstChannel, SECOND_CHANNEL } from "./windows.ts";
 
 /**
- * Gateways of LoRaWAN send as devices listen that always do.
- * @param rates where a network server chooses them
+ * A node's transmission parameters. LoRaWAN gateways use those of RX2, to which class C devices listen.
+ * @param rates only with ADR
  */
 export function sendingOf(
   spec: LoraSpec,
@@ -31,8 +31,8 @@ export function sendingOf(
 }
 
 /**
- * How a gateway answers in one of a device's windows with so many bytes, in which band, and for how long, µs.
- * @param secondFactor the spreading factor of the second window; `undefined`: it answers in the first
+ * Parameters, band and airtime of a downlink in a receive window.
+ * @param secondFactor the RX2 spreading factor; `undefined` for RX1
  */
 export function answerTo(
   { downlink, modulation, channels }: LoraSpec,

@@ -1,4 +1,4 @@
-/** Settings of LoRa radios. Most are left out where a preset and a region settle them. */
+/** Scenario settings of LoRa radios. Most default to values from the preset and the region. */
 import { describe } from "../../base/parameters.ts";
 import { SPREADING_FACTORS } from "./modulation.ts";
 import { PRESET_NAMES } from "./presets.ts";
@@ -10,7 +10,7 @@ export const LORAWAN_HEADER_BYTES = 13;
 /** Demodulation paths of a gateway (Semtech SX1301 and SX1302 data sheets). */
 export const GATEWAY_DEMODULATORS = 8;
 
-/** The radio of a scenario. */
+/** Scenario settings under `radio`. */
 export const parameters = describe({
   preset: {
     type: "choice",

@@ -1,4 +1,4 @@
-/** LoRa radios as plain data. */
+/** Serialisable description of a LoRa network. */
 import type { LossModel } from "../../../models/link/link.ts";
 import type { RadioRows } from "../../net/air/radio-rows.ts";
 import type { CaptureRule } from "./capture.ts";
@@ -8,48 +8,48 @@ import type { Modulation } from "./modulation.ts";
 import type { RateRange } from "./node-rates.ts";
 
 /**
- * `aloha`: nodes send at once. `cad`: they look for frames on the channel before, and wait for random times. `receiving`: protocols that
- * drive the radio learn whether it receives a frame, and no more.
+ * `aloha`: send at once. `cad`: channel activity detection with random back-off. `receiving`: a protocol that drives the radio can only
+ * check whether a reception is in progress.
  */
 export type AccessMode = "aloha" | "cad" | "receiving";
 
-/** LoRa radios: positions and path loss, worked out to received powers, decide who hears whom. */
+/** Connectivity follows from received powers, computed from positions and path loss. */
 export interface LoraSpec {
   readonly kind: "lora";
   readonly rows: RadioRows;
-  /** What all have in common; the spreading factor is that of most. */
+  /** Common parameters; the spreading factor is the default. */
   readonly modulation: Modulation;
-  /** With which each node sends, and listens unless it hears all. */
+  /** Per node: for sending and, with one demodulator, for receiving. */
   readonly spreadingFactors: Uint8Array;
-  /** Among what a network server chooses during the run, for protocols that have one; left out: all keep those above. */
+  /** ADR range, for protocols with a network server. If omitted, spreading factors are fixed. */
   readonly rateRange?: RateRange | undefined;
-  /** How many frames each node can receive at once: 1; gateways of LoRaWAN 8, of any spreading factor and channel. */
+  /** Simultaneous receptions per node: 1, or 8 on any spreading factor and channel at LoRaWAN gateways. */
   readonly demodulators: Uint8Array;
-  /** In a network of LoRaWAN: 1 for devices, which hear only gateways and are heard only by these. In meshes left out. */
+  /** LoRaWAN only: 1 for devices, which communicate only with gateways. */
   readonly isDevice?: Uint8Array | undefined;
-  /** How gateways of LoRaWAN send, and when its devices listen. In meshes left out. */
+  /** LoRaWAN only. */
   readonly downlink?: Downlink | undefined;
-  /** The band of each channel: a node takes one at random for each frame. */
+  /** Each channel's band. Nodes pick a random channel per frame. */
   readonly channels: readonly { readonly band: number }[];
-  /** The share of time in which one node may send, by band. */
+  /** Permitted duty cycle per band. */
   readonly shares: readonly number[];
   readonly dutyRule: DutyRule;
-  /** Whether a frame that may not be sent yet waits, or is dropped. */
+  /** Whether a frame over the duty-cycle limit waits rather than being dropped. */
   readonly isPatient: boolean;
   readonly access: AccessMode;
-  /** No setting says how nodes get at the channel: under a firmware of their own, as that has it. */
+  /** The scenario does not set `access`, so a firmware may override it. */
   readonly isAccessLeft?: true;
-  /** How often a frame to one node is sent again until it is acknowledged; left out: nothing is acknowledged. */
+  /** Unicast retransmission limit. If omitted, there are no ACKs. */
   readonly retries?: number | undefined;
   readonly capture: CaptureRule;
-  /** What takes frames beside noise and interference (foreign networks, machines). */
+  /** Frame loss in addition to noise and interference (foreign networks, machines). */
   readonly loss: LossModel;
-  /** Bytes that the link layer adds to each frame, and the most that is in one with them. */
+  /** Link-layer header size, and maximum frame size including it. */
   readonly headerBytes: number;
   readonly longestFrameBytes: number;
   readonly transmitPowerDbm: number;
-  /** Frames that a node may have waiting. */
+  /** Transmit queue capacity. */
   readonly queueFrames: number;
-  /** Beside a mesh: the same places with devices and gateways of LoRaWAN, for protocols that need them. */
+  /** For a mesh: the LoRaWAN network at the same positions, for protocols that need one. */
   readonly lorawan?: (() => LoraSpec) | undefined;
 }

@@ -1,7 +1,4 @@
-/**
- * The receive windows of devices that sleep otherwise: two after each transmission, the second only where the first brought
- * nothing.
- */
+/** Receive windows of LoRaWAN class A devices: RX1 after each uplink, then RX2 if RX1 was empty. */
 
 import type { Kernel } from "../../kernel/kernel.ts";
 import { ANSWER_AFTER_US, type Downlink, JOIN_LATER_US, windowFor } from "./class-a.ts";
@@ -10,16 +7,16 @@ import { type Modulation, symbolUs } from "./modulation.ts";
 import type { Receivers } from "./receivers.ts";
 import type { LoraSpec } from "./spec.ts";
 
-/** The channel of the second window; those of first windows are above it where they are not those of the devices. */
+/** Channel number of RX2. Dedicated RX1 channels are numbered above it. */
 export const SECOND_CHANNEL = 64;
 const FIRST_CHANNELS = 65;
 
-/** The channel on which a device that sent on one is answered first. */
+/** The RX1 channel for an uplink channel. */
 export function firstChannel(plan: Downlink, { bandwidthHz }: Modulation, channel: number): number {
   return plan.firstBandwidthHz === bandwidthHz ? channel : FIRST_CHANNELS + channel;
 }
 
-/** What all nodes listen to at first: devices of LoRaWAN that always listen, to what gateways send of themselves. */
+/** Sets all nodes' initial tuning; class C devices listen with RX2 parameters. */
 export function tuneAll(receivers: Receivers, { spreadingFactors, downlink, isDevice }: LoraSpec): void {
   receivers.spreadingFactor.set(spreadingFactors);
   if (downlink?.deviceClass !== "C") return;
@@ -30,15 +27,14 @@ export function tuneAll(receivers: Receivers, { spreadingFactors, downlink, isDe
   });
 }
 
-/** What windows stand on. */
 export interface WindowParts {
   readonly kernel: Kernel;
   readonly receivers: Receivers;
   readonly modulation: Modulation;
   readonly plan: Downlink;
-  /** A device's receiver goes on or off. */
+  /** Switches a device's receiver on or off. */
   listen(node: number, isOn: boolean): void;
-  /** No further window of a device is to come. */
+  /** A device's last window has ended. */
   over(node: number): void;
 }
 
@@ -48,11 +44,11 @@ const SECOND = 2;
 
 export class Windows {
   private readonly parts: WindowParts;
-  /** Which window each device is in, or waits for. */
+  /** Per device: the current or next window. */
   private readonly window: Uint8Array;
-  /** Which of a device's transmissions the windows belong to. */
+  /** Per device: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
-  /** From when on answers to it count. */
+  /** Reference time for the receive delays. */
   private readonly sentUs: Float64Array;
   private readonly isJoining: Uint8Array;
   private readonly secondFactors: Uint8Array;
@@ -79,14 +75,14 @@ export class Windows {
     });
   }
 
-  /** @param server that of the network which a device has joined; `undefined`: it begins to join */
+  /** @param server the network server joined; `undefined` while joining */
   setServer(node: number, server: string | undefined): void {
     const { spreadingFactor, joinedFactors } = this.parts.plan.second;
     this.isJoining[node] = server === undefined ? 1 : 0;
     this.secondFactors[node] = (server !== undefined && joinedFactors?.[server]) || spreadingFactor;
   }
 
-  /** The spreading factor of a device's second window. */
+  /** A device's RX2 spreading factor. */
   secondFactorOf(node: number): number {
     return this.secondFactors[node];
   }
@@ -96,12 +92,11 @@ export class Windows {
     return this.isJoining[node] === 1 ? this.parts.plan.joinChannels : undefined;
   }
 
-  /** By how much later than usual a device is answered, µs. */
+  /** Additional receive delay while a device is joining. */
   laterUs(node: number): number {
     return this.isJoining[node] === 1 ? JOIN_LATER_US : 0;
   }
 
-  /** A device's transmission is over. */
   follow({ transmitter, spreadingFactor, channel, endUs }: Flight): void {
     const { receivers, plan, modulation } = this.parts;
     this.serial[transmitter]++;
@@ -112,18 +107,17 @@ export class Windows {
     this.expectWindow(transmitter, FIRST);
   }
 
-  /** A device is down, or sends again. */
+  /** Cancels a device's windows. */
   forget(node: number): void {
     this.serial[node]++;
     this.window[node] = NONE;
   }
 
-  /** A frame has arrived at a device. */
   got(node: number): void {
     this.hasGot[node] = 1;
   }
 
-  /** A device is done with what it was locked on. */
+  /** Called when a device's lock ends. */
   released(node: number): void {
     if (this.window[node] !== NONE && (this.isClosed[node] === 1 || this.hasGot[node] === 1)) this.leave(node);
   }
@@ -155,7 +149,7 @@ export class Windows {
     listen(node, true);
   }
 
-  /** A device that receives a frame stays on to its end. */
+  /** A reception in progress keeps the receiver on. */
   private close(node: number): void {
     this.isClosed[node] = 1;
     if (this.parts.receivers.taken[node] === 0) this.leave(node);

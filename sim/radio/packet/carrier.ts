@@ -1,6 +1,6 @@
 /**
- * The medium access of packet radios. A node has one step planned at a time: waking, a back-off, a look at the channel, a transmission,
- * or a wait. A frame that it has to acknowledge calls that step off, and the node begins with its own frame again afterwards.
+ * Link layer and MAC of user-defined packet radios. Each node has one pending step: wake-up, back-off, CCA, transmission or a wait. Sending
+ * an ACK cancels that step, and the node then restarts its own frame.
  */
 import { uniform } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
@@ -21,24 +21,24 @@ interface Frame {
   readonly to: number;
   readonly bytes: Uint8Array;
   readonly token: number;
-  /** Of an acknowledgement: the frame that it is for. */
+  /** For an ACK: the frame that it acknowledges. */
   readonly answers?: Frame;
   transmissions: number;
-  /** Whether its addressee has it: a repetition is acknowledged, and not passed on. */
+  /** Whether the destination has received it; duplicates are acknowledged but not delivered. */
   isKnown: boolean;
 }
 
 class Station {
   queue: Frame[] = [];
   onAir: Frame | undefined;
-  /** Whether it is at a frame, its own or one that it acknowledges. */
+  /** Whether it is handling its own frame or an ACK. */
   isBusy = false;
   isAssessing = false;
   expectsAnswer = false;
-  /** Whether the sender of the last frame to it had more for it: frames say so. */
+  /** Frame-pending bit of the last frame received. */
   isPending = false;
   step = () => {};
-  /** Which of its planned steps counts. */
+  /** Generation counter that invalidates stale steps. */
   serial = 0;
   draws = 0;
 }
@@ -112,7 +112,7 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
     this.backoffKeys = backoff;
   }
 
-  /** A node turns to its first frame, or to rest. */
+  /** Starts on the node's first frame, or lets it sleep. */
   private proceed(node: number): void {
     const { acknowledgements, listenBeforeTalk, sleeps, settings, wakeUs } = this.spec;
     const station = this.stations[node];
@@ -129,7 +129,7 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
     else this.transmit(node, first);
   }
 
-  /** A leaf hears a frame to its end. */
+  /** A leaf finishes any reception before sleeping. */
   private sleep(node: number): void {
     const { air } = this;
     const from = air.lockOf(node);
@@ -176,11 +176,11 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
     if (!isUp) return;
     if (acknowledgements === undefined || frame.to === TO_ALL) this.finish(node, "sent");
     else {
-      // Its own frame may be one to repeat, also where it has just acknowledged another.
+      // Its own frame may need a retry, even if it has just sent an ACK.
       const sent = this.stations[node].queue[0]?.transmissions ?? 0;
       const backoffUs =
         sent > 0 && sent <= acknowledgements.retries ? this.drawUs(node, acknowledgements.backoffUs) : 0;
-      // One µs after an acknowledgement would have ended.
+      // Time out 1 µs after the ACK would have ended.
       const waitUs = frame.answers === undefined ? turnaroundUs + layer.airtimeUs(headerBytes) + 1 : 0;
       this.plan(node, waitUs + backoffUs, () => this.proceed(node));
     }
@@ -224,7 +224,7 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
     return Math.round(lowUs + (highUs - lowUs) * uniform(this.backoffKeys.at(node), this.stations[node].draws++));
   }
 
-  /** Takes the place of the step that was planned. */
+  /** Replaces the pending step. */
   private plan(node: number, afterUs: number, step: () => void): void {
     this.callOff(node);
     this.stations[node].step = step;
@@ -238,10 +238,10 @@ export class PacketCarrier extends AirCarrier<PacketSpec> implements ChanceCarri
     station.serial++;
   }
 
-  /** @returns whether the node is still up: its battery may end with any change of load */
+  /** @returns whether the node is still up; any load change may empty its battery */
   private enter(node: number, mode: Mode): boolean {
     const wakes = this.air.mode[node] === MODE.asleep && mode === MODE.listening;
-    // The air takes a node for transmitting once its frame has begun.
+    // `Air` sets the transmitting mode itself when the frame starts.
     const state = mode === MODE.turning ? STATE.transmit : mode === MODE.listening ? STATE.listen : STATE.off;
     this.air.mode[node] = mode;
     if (wakes) this.stations[node].isPending = false;

@@ -1,4 +1,4 @@
-/** A packet radio as its user describes it, and the settings that every such radio has. */
+/** Definition of a user-defined packet radio, and the settings common to all such radios. */
 
 import type { LossModel } from "../../../models/link/link.ts";
 import type { BySettings, WithSettings } from "../../../models/own/definition.ts";
@@ -9,47 +9,47 @@ import type { RadioField } from "../../net/reachability.ts";
 import { FRAG1_BYTES } from "../../net/sixlowpan/fragment.ts";
 import { COMPRESSED_BYTES } from "../../net/sixlowpan/iphc.ts";
 
-/** The shortest and the longest of a random wait, µs. */
+/** Minimum and maximum random back-off, µs. */
 type Backoff = readonly [number, number];
 
-/** Currents are the radio's own, in A: the board's come on top. */
+/** Data-sheet figures. Currents are the radio's alone, in A; the board's are added. */
 export interface PacketFigures {
-  /** With its header. Longer packets travel in fragments. */
+  /** Including the header. Longer packets are fragmented. */
   readonly longestFrameBytes: number;
-  /** What each frame has beside its payload: addresses, check sum. An acknowledgement has nothing else. */
+  /** Per-frame overhead: addresses and checksum. Also the size of an ACK. */
   readonly headerBytes: number;
-  /** Weaker frames are lost, and louder ones arrive unless they collide. Give this, or `bitErrors`. */
+  /** Weaker frames are lost, stronger ones arrive unless they collide. Give this or `bitErrors`. */
   readonly sensitivityDbm?: number | undefined;
-  /** The receiver's noise, and the share of wrong bits by the ratio of signal to noise and interference. */
+  /** The noise floor, and the bit error rate as a function of SINR. */
   readonly bitErrors?: { readonly noiseDbm: number; rateAt(snrDb: number): number } | undefined;
-  /** By how much a frame has to stand above noise and all other frames: a data sheet's co-channel rejection. */
+  /** Minimum SINR: the co-channel rejection in a data sheet. */
   readonly captureDb: number;
   readonly receiveA: number;
   readonly sleepA: number;
-  /** From sleep until it can listen, and what it draws meanwhile. */
+  /** Time and current from sleep to receive. */
   readonly wakeUs: number;
   readonly wakeA: number;
-  /** From listening to sending, and back. It is deaf meanwhile, and draws `receiveA`. */
+  /** RX/TX turnaround, during which the radio cannot receive and draws `receiveA`. */
   readonly turnaroundUs: number;
-  /** It backs off, listens, and tries again if the channel was busy. Left out: it sends at once. */
+  /** Back-off and CCA, repeated while the channel is busy. Default: send at once. */
   readonly listenBeforeTalk?:
     | { readonly backoffUs: Backoff; readonly listenUs: number; readonly attempts: number }
     | undefined;
-  /** A frame to one neighbour is repeated after a back-off until it is acknowledged. Left out: it is sent once. */
+  /** Unicast frames are retransmitted after a back-off until acknowledged. Default: sent once. */
   readonly acknowledgements?: { readonly backoffUs: Backoff; readonly retries: number } | undefined;
 }
 
 export type RadioDefinition<G extends Parameters> = WithSettings<G> &
   BySettings<PacketFigures, G> & {
-    /** It decides the loss over the first metre. */
+    /** Determines the path loss at 1 m. */
     readonly frequencyHz: number;
-    /** `[dBm, A]`, the lowest power first. `radio.txPower` chooses; left out: the highest. */
+    /** `[dBm, A]` in ascending power. Selected by `radio.txPower`; default: the highest. */
     readonly transmitA: readonly (readonly [powerDbm: number, currentA: number])[];
-    /** Time on air of a frame of so many bytes, its header among them, with preamble and all. */
+    /** Time on air, including the preamble, of a frame whose length includes the header. */
     airtimeUs(frameBytes: number, settings: Values<G>): number;
   };
 
-/** These bounds are wide: they catch figures in the wrong unit. */
+/** Wide bounds, meant to catch wrong units. */
 const CURRENT = is.between(0, 2, " A: 13.5 mA is 13.5e-3");
 const TIME = is.between(0, 1e9, " µs");
 const LEVEL = is.between(-200, 0, " dBm");
@@ -116,9 +116,9 @@ export interface PacketSpec extends PacketFigures, Pick<RadioField, "layer" | "r
   readonly settings: Values<typeof SHARED>;
   readonly transmitPowerDbm: number;
   readonly loss: LossModel;
-  /** 1 for each node that sleeps between its frames; `undefined`: none does. */
+  /** Per node: 1 if it sleeps between frames; `undefined` if none does. */
   readonly sleeps: Uint8Array | undefined;
 }
 
-/** The headers of a packet's first fragment, where links are secured. */
+/** Headers of a packet's first fragment, with link-layer security. */
 export const LEAST_PAYLOAD_BYTES = FRAG1_BYTES + COMPRESSED_BYTES.udpRelayed + LINK_SECURITY_BYTES;

@@ -1,4 +1,4 @@
-/** Packet radios of one's own: from a definition to all that others ask of a radio. */
+/** User-defined packet radios: builds the radio model, physical layer and medium from a definition. */
 import type { Board } from "../../../models/board/board.ts";
 import type { OwnPart } from "../../../models/own/definition.ts";
 import * as is from "../../../models/own/definition.ts";
@@ -22,12 +22,15 @@ import { packetMedium } from "./medium.ts";
 type Settings = Values<typeof SHARED> & { readonly kind: string };
 type Check = ReturnType<typeof is.defining>["check"];
 
-/** Own choices: so few wrong bits count as none, from at most so far above the capture ratio; entries of the table below that. */
+/** Our choices: the BER treated as zero, the maximum dB above the capture ratio at which it must be reached, and the table size. */
 const [NO_ERRORS, CURVE_DB, STEPS] = [1e-10, 25, 8192];
-/** The logarithm of the chance of a µs that no frame survives. */
+/** Log success probability per µs that no frame survives. */
 const HOPELESS_LOG = -1e6;
 
-/** Defines a radio of one's own, as the default export of its file. @throws Error where a figure is wrong */
+/**
+ * Defines a custom radio, to be the default export of its file.
+ * @throws Error for an invalid figure
+ */
 export function defineRadio<const G extends Parameters = Record<never, never>>(
   definition: RadioDefinition<G>,
 ): OwnPart<"radio"> {
@@ -91,7 +94,7 @@ function layerOf(figures: PacketFigures, frequencyHz: number, timeOf: (bytes: nu
   check(is.rule("either that or bitErrors", isOne), sensitivityDbm, "sensitivityDbm");
   const lasting = is.between(1, 6e7, " µs");
   const times = Array.from({ length: longestFrameBytes - headerBytes + 1 }, (_, i) =>
-    // Whole µs, and not one more for an error of rounding.
+    // Round up to whole µs, ignoring floating-point error.
     Math.ceil(check(lasting, timeOf(headerBytes + i), `airtimeUs(${headerBytes + i})`) - 1e-6),
   );
   const airtimeUs = (bytes: number) => times[Math.min(times.length - 1, Math.max(0, bytes - headerBytes))];
@@ -131,7 +134,7 @@ function planned(
   site: RadioSite,
 ): PacketSpec {
   const { layer, transmitPowerDbm, captureDb } = radio;
-  // Own choice, as for other radios: in wide fields, what lies 10 dB below the noise counts as noise.
+  // Our choice, as for other radios: in large fields, links 10 dB below the noise floor count as noise.
   const faint = { belowNoiseDb: Math.max(10, -captureDb), activity: 0.001 };
   const noiseDbm = () => layer.thermalNoiseDbm;
   const rows = site.rowsOf({ transmitPowerDbm, noiseDbm, lockThresholdDb: captureDb, faint });

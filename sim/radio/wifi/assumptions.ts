@@ -1,4 +1,4 @@
-/** The rules of Wi-Fi that decide the outcome for every protocol alike, in sentences. */
+/** Modelling assumptions by sleep mode. */
 import type { WifiSpec } from "./spec.ts";
 
 const SLEEP = {

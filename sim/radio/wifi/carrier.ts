@@ -1,8 +1,7 @@
 /**
- * Devices of Wi-Fi and their access points: what a device does from one message to the next.
- *
- * A message to a neighbour leaves as ESP-NOW does: the radio starts, and the frame goes out. A packet of IP needs the access point: the
- * device joins its network first, unless it is in it, and stays awake for a moment after its last packet, for what may be answered.
+ * Wi-Fi link layer: the sleep, start-up and association state machine of devices.
+ * Messages to a neighbour use ESP-NOW and need only a radio start. IP packets go through the access point: the device associates first if
+ * necessary, and stays awake briefly afterwards for replies.
  */
 import type { Purpose } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
@@ -30,7 +29,7 @@ import {
   RETRIES,
 } from "./standard.ts";
 
-/** `lingering`: awake, with nothing to do. */
+/** `lingering`: awake and idle. */
 const STAGE = { down: 0, asleep: 1, starting: 2, joining: 3, awake: 4, lingering: 5 } as const;
 
 export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, ExchangeListener {
@@ -38,9 +37,9 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
   private readonly exchanges: Exchanges;
   private readonly stage: Uint8Array;
   private readonly isJoined: Uint8Array;
-  /** Whether an answer from afar is expected. */
+  /** Per device: whether a reply is expected. */
   private readonly expects: Uint8Array;
-  /** Which of a device's plans counts. */
+  /** Per device: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
   private readonly held: HeldPackets;
   private readonly startedKind: number;
@@ -97,7 +96,7 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
     this.turnTo(node);
   }
 
-  /** The device hears what waits for it, and stays awake. */
+  /** A beacon announces buffered packets; the device stays awake for them. */
   private beacon(device: number, packets: readonly HeldPacket[]): void {
     if (this.stage[device] === STAGE.asleep) this.linger(device);
     for (const { node, frame, token } of packets) {
@@ -143,7 +142,7 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
     this.turn(node, isOn ? STATE.transmit : STATE.listen);
   }
 
-  /** A device that has nothing more to send sleeps: at once after ESP-NOW, which awaits no answer, and a while after IP. */
+  /** An idle device sleeps at once after ESP-NOW, and after the linger time after IP. */
   next(node: number): void {
     if (this.exchanges.first(node) !== undefined) this.turnTo(node);
     else if (this.staysAwake(node) || this.stage[node] === STAGE.down) return;
@@ -155,7 +154,7 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
     return this.spec.isAccessPoint[node] || this.spec.sleep === "off";
   }
 
-  /** A node has a frame to send, and does what that needs first. */
+  /** Starts the radio, if necessary, for a queued frame. */
   private turnTo(node: number): void {
     const stage = this.stage[node];
     if (stage === STAGE.down || stage === STAGE.starting || stage === STAGE.joining) return;
@@ -192,7 +191,7 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
     else this.giveUp(node);
   }
 
-  /** No access point answers: what waits for it is lost. */
+  /** The access point is down: drops the waiting IP packets. */
   private giveUp(node: number): void {
     this.expects[node] = 0;
     this.hear(node, STAGE.awake);
@@ -203,7 +202,7 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
     this.next(node);
   }
 
-  /** The radio is ready, and so is the way. */
+  /** Called once the radio is on and, if necessary, associated. */
   private proceed(node: number): void {
     this.hear(node, STAGE.awake);
     this.exchanges.proceed(node);
@@ -243,12 +242,12 @@ export class WifiCarrier extends AirCarrier<WifiSpec> implements ChanceCarrier, 
   }
 }
 
-/** Whether a frame is a packet of IP, which goes through the access point. */
+/** Whether a frame is an IP packet, which goes through the access point. */
 function isPacket({ to, frame }: { readonly to: number; readonly frame: Uint8Array }): boolean {
   return to !== TO_ALL && datagramKnown(frame) === undefined;
 }
 
-/** What goes to a neighbour is a message of ESP-NOW, or several; all else is a packet of IP. */
+/** Messages to a neighbour are one or more ESP-NOW frames; everything else is IP. */
 function sendingOf(frame: Uint8Array, espNowRetries: number): Sending {
   const message = datagramKnown(frame);
   if (message === undefined)

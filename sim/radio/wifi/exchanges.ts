@@ -1,8 +1,6 @@
 /**
- * Frames of Wi-Fi on the air, one after another at each node: random waits, a look at the channel, the frame, and its acknowledgement
- * (IEEE Std 802.11-2016, clause 10.3).
- *
- * A node that finds the channel busy looks again after another random wait; the standard counts down what was left of the first.
+ * Wi-Fi MAC (DCF): back-off, CCA, transmission and ACK, one frame at a time per node (IEEE Std 802.11-2016, 10.3).
+ * Simplification: a busy channel causes a new back-off, whereas the standard resumes the remaining one.
  */
 import { uniformBelow } from "../../base/chance.ts";
 import type { Keys } from "../../base/keys.ts";
@@ -17,13 +15,13 @@ import { TransmissionQueues } from "../../net/transmission-queues.ts";
 import type { WifiRate } from "./rates.ts";
 import { ACKNOWLEDGEMENT_BYTES, LONGEST_WINDOW, SIFS_US } from "./standard.ts";
 
-/** How a frame goes out. */
+/** Transmission parameters of a frame. */
 export interface Sending {
-  /** With all headers; several frames of one message count as one. */
+  /** Including all headers; a multi-frame message counts as one frame. */
   readonly bytes: number;
-  /** How often it is repeated until it is acknowledged. */
+  /** Retransmission limit. */
   readonly retries: number;
-  /** Whether waits grow from one attempt to the next. */
+  /** Whether the contention window doubles on each retry. */
   readonly backsOff: boolean;
 }
 
@@ -33,19 +31,18 @@ export interface ExchangeParts {
   readonly air: Omit<AirOptions, "layer" | "clock" | "errorRule">;
   readonly backoffKeys: Keys;
   readonly queueFrames: number;
-  /** How a frame is sent; pure. */
+  /** Must be pure. */
   sendingOf(to: number, frame: Uint8Array): Sending;
 }
 
-/** Who is told. */
 export interface ExchangeListener {
   deliver(node: number, frame: Uint8Array, from: number): void;
   sendEnded(node: number, token: number, outcome: SendOutcome): void;
   outcome(receiver: number, transmitter: number, outcome: FrameOutcome): void;
-  /** A node begins to transmit, or is done with that. */
+  /** A node starts or stops transmitting. */
   transmits(node: number, isOn: boolean): void;
   frameOnAir(node: number, airtimeUs: number, bytes: number, to: number, frame: Uint8Array): void;
-  /** A node is done with a frame: whoever is told lets it {@link Exchanges.proceed} with the next, if there is one. */
+  /** A node has finished a frame. The listener calls {@link Exchanges.proceed} to send the next. */
   next(node: number): void;
 }
 
@@ -59,13 +56,13 @@ export class Exchanges {
   private readonly queues: TransmissionQueues;
   private readonly parts: ExchangeParts;
   private readonly listener: ExchangeListener;
-  /** Whether each node is at its first frame. */
+  /** Per node: whether its first frame is in progress. */
   private readonly isBusy: Uint8Array;
-  /** Which of its plans counts. */
+  /** Per node: generation counter that invalidates stale events. */
   private readonly serial: Int32Array;
   private readonly misses: Uint8Array;
   private readonly draws: Uint32Array;
-  /** Whose frame each node acknowledges, or {@link NOBODY}. */
+  /** Per node: destination of its pending ACK, or {@link NOBODY}. */
   private readonly answers: Int32Array;
   private backoffKeys: Keys;
   private readonly spacingUs: number;
@@ -108,7 +105,7 @@ export class Exchanges {
     this.answeredKind = kernel.register("acknowledgement ends", (node) => this.answered(node));
   }
 
-  /** Draws come from these keys from now on. */
+  /** Replaces the RNG keys. */
   rekey(frameError: Keys, backoff: Keys): void {
     this.air.rekey(frameError);
     this.backoffKeys = backoff;
@@ -118,13 +115,13 @@ export class Exchanges {
     return this.pool.buffer(bytes);
   }
 
-  /** The frame that a node sends next, and to whom; `undefined` where none waits. */
+  /** The node's next frame, if any. */
   first(node: number): { readonly to: number; readonly frame: Uint8Array } | undefined {
     const index = this.queues.first(node);
     return index === NO_TRANSMISSION ? undefined : this.pool.at(index);
   }
 
-  /** Puts a frame behind those that wait; it goes out once the node is told to {@link proceed}. */
+  /** Queues a frame; {@link proceed} sends it. */
   push(node: number, to: number, frame: Uint8Array, token: number): void {
     if (this.queues.length(node) >= this.parts.queueFrames) {
       this.listener.outcome(node, node, "queue-full");
@@ -135,7 +132,7 @@ export class Exchanges {
     this.queues.push(node, this.pool.take(node, to, frame, token, retries));
   }
 
-  /** A node's radio is on: it turns to its first frame, unless it is at it or has none. */
+  /** Starts on the first frame, if the node is idle and has one. The radio must be on. */
   proceed(node: number): void {
     if (this.isBusy[node] === 1 || this.queues.first(node) === NO_TRANSMISSION) return;
     this.misses[node] = 0;
@@ -143,18 +140,18 @@ export class Exchanges {
     this.wait(node);
   }
 
-  /** Whether a node is at a frame, its own or one that it acknowledges. */
+  /** Whether a node is handling its own frame or an ACK. */
   isActive(node: number): boolean {
     return this.isBusy[node] === 1 || this.answers[node] !== NOBODY;
   }
 
-  /** Gives up a node's first frame. */
+  /** Drops a node's first frame. */
   drop(node: number, why: FrameOutcome): void {
     this.listener.outcome(node, node, why);
     this.finish(node, "lost");
   }
 
-  /** The node is down: what it sends is cut, and what waits is forgotten. */
+  /** On node failure: aborts the transmission and empties the queue. */
   clear(node: number): void {
     this.serial[node]++;
     this.isBusy[node] = 0;
@@ -185,7 +182,7 @@ export class Exchanges {
     const airtimeUs = this.parts.rate.layer.airtimeUs(bytes);
     const serial = this.serial[node];
     this.listener.transmits(node, true);
-    // That may have been too much for its battery.
+    // The battery may have run out.
     if (serial !== this.serial[node]) return;
     this.listener.frameOnAir(node, airtimeUs, bytes, to, frame);
     this.air.begin(node, bytes, to);
@@ -223,7 +220,7 @@ export class Exchanges {
     }
   }
 
-  /** Of acknowledgements only their senders' frames tell. */
+  /** Missed ACKs are not reported; they show in the data frame's outcome. */
   private tell(node: number, from: number, why: FrameOutcome): void {
     if (this.answers[from] === NOBODY) this.listener.outcome(node, from, why);
   }
@@ -242,7 +239,7 @@ export class Exchanges {
 
   private answer(node: number): void {
     const to = this.answers[node];
-    // Its battery may have ended meanwhile.
+    // The battery may have run out.
     if (to === NOBODY) return;
     this.air.dropLock(node, "half-duplex");
     this.listener.transmits(node, true);

@@ -1,4 +1,4 @@
-/** Packets that wait at their access point until devices in light sleep hear the next beacon that they wake for. */
+/** A packet buffered at the access point until a light-sleeping device's next beacon. */
 import type { Kernel } from "../../kernel/kernel.ts";
 
 export interface HeldPacket {
@@ -14,7 +14,7 @@ export class HeldPackets {
   private readonly kind: number;
   private readonly byDevice = new Map<number, HeldPacket[]>();
 
-  /** @param heard a device hears that so much waits for it */
+  /** @param heard called at the beacon with a device's buffered packets */
   constructor(kernel: Kernel, beaconUs: number, heard: (device: number, packets: readonly HeldPacket[]) => void) {
     this.kernel = kernel;
     this.beaconUs = beaconUs;

@@ -1,4 +1,4 @@
-/** Wi-Fi as a medium. */
+/** Creates the Wi-Fi medium: reachability, listening costs and link layer. */
 import { radioOf } from "../../../models/board/board.ts";
 import { hearersIn } from "../../net/air/rows.ts";
 import type { Medium } from "../../net/medium.ts";

@@ -8,7 +8,7 @@ import { wifiRates } from "./rates.ts";
 import type { parameters } from "./settings.ts";
 import type { WifiSpec } from "./spec.ts";
 
-/** Devices are on the air for a few ms a minute; what lies 10 dB below the noise then counts as noise. */
+/** Devices transmit for a few ms per minute, so links 10 dB below the noise floor count as noise. */
 const FAINT = { belowNoiseDb: 10, activity: 0.001 } as const;
 
 export function planWifi(radio: Values<typeof parameters>, site: RadioSite): WifiSpec {

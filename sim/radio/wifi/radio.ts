@@ -1,4 +1,4 @@
-/** Wi-Fi at 2.4 GHz with ESP-NOW, as others know it. */
+/** The 2.4 GHz Wi-Fi radio model, including ESP-NOW: its scenario settings, network spec and catalogue entry. */
 import type { Protocol } from "../../host.ts";
 import { type DeviceSetting, defineRadio, FEWER_FRAMES } from "../radio-model.ts";
 import { wifiMedium } from "./medium.ts";
@@ -8,7 +8,7 @@ import { parameters } from "./settings.ts";
 
 const DEVICES: DeviceSetting = { path: "radio.sleep", value: "deep", words: "sleep deeply in between" };
 
-/** What is no message to a neighbour needs the access point. */
+/** IP protocols need the access point. */
 const isOfIp = ({ streamPort, usesDatagrams }: Protocol) => streamPort !== undefined || usesDatagrams === true;
 
 export const wifi = defineRadio({

@@ -1,43 +1,42 @@
-/** The data rates of Wi-Fi, each with its physical layer. */
+/** Wi-Fi data rates, each with its physical layer. */
 import { exp, fromDecibel, ln, toDecibel } from "../../base/maths.ts";
 import type { SpreadLayer } from "../../net/air/physical-layer.ts";
 import { SuccessTable } from "../../net/air/success-table.ts";
 import { ACKNOWLEDGEMENT_BYTES, dsssUs, ht20Us, LONGEST_BYTES } from "./standard.ts";
 
-/** A data rate, with what access to the channel depends on. */
+/** A data rate with its MAC timing. */
 export interface WifiRate {
   readonly layer: SpreadLayer;
   readonly slotUs: number;
-  /** Slots in the first window for random waits. */
+  /** Initial contention window (CWmin), in slots. */
   readonly window: number;
 }
 
-/** Boltzmann's constant, J/K, and the temperature of noise figures, K. */
+/** Boltzmann's constant, J/K, and the reference temperature for noise figures, K. */
 const [BOLTZMANN, REFERENCE_K] = [1.380649e-23, 290];
-/** Of a DSSS channel; 802.11n's 20 MHz are taken as wide. */
+/** DSSS channel width; also used for 802.11n's 20 MHz. */
 const BANDWIDTH_HZ = 22e6;
 const THERMAL_NOISE_DBM = toDecibel(BOLTZMANN * REFERENCE_K * BANDWIDTH_HZ * 1000);
-/** From here on a bit in 10¹⁷ is lost. */
+/** Above this Eb/N0 the BER is about 10⁻¹⁷ or less. */
 const CERTAIN = 38;
 const STEPS = 4096;
 
 /**
- * Bits are lost as those of DBPSK (ns-3, DsssErrorRateModel: half of e to the minus `gain` times the ratio): exactly so at 1 Mbit/s,
- * where a bit is as wide as 22 times the noise of its rate. The other rates have that shape, moved by what an ESP32 needs more (data sheet
- * of the ESP32-WROOM-32E, table 21).
+ * DBPSK bit error rate, exp(−gain · SNR) / 2 (ns-3, DsssErrorRateModel). Exact at 1 Mbit/s, where the processing gain is 22. Other rates
+ * shift this curve by the ESP32's sensitivity differences (ESP32-WROOM-32E data sheet, table 21).
  */
 const DBPSK_GAIN = 22;
-/** Frames by which sensitivity is measured: 1,024 bytes, of which 8 in 100 are lost, or 4,096 and 10 (clauses 15.4.8.2, 19.3.19.2). */
+/** Frame size and loss at which sensitivity is specified (clauses 15.4.8.2, 19.3.19.2). */
 const SENSITIVITY = { dsss: { bytes: 1024, lost: 0.08 }, ht: { bytes: 4096, lost: 0.1 } } as const;
 
 type Family = keyof typeof SENSITIVITY;
 
-/** The logarithm of one less a share, exact for small ones too. */
+/** ln(1 − p), accurate for small p too. */
 function lnOfRest(share: number): number {
   return share < 1e-6 ? -share : ln(1 - share);
 }
 
-/** The ratio times its gain at which sensitivity is measured. */
+/** Gain times SNR at the sensitivity limit. */
 function needed(family: Family): number {
   const { bytes, lost } = SENSITIVITY[family];
   return -ln((-2 * ln(1 - lost)) / (8 * bytes));
@@ -54,14 +53,14 @@ function layerOf(family: Family, mbitPerS: number, moreDb: number, airtimeUs: (b
     airtimeUs,
     chanceInNoise: (bytes, ratioDb) => exp(airtimeUs(bytes) * success.logPerUs(fromDecibel(ratioDb))),
     success,
-    // A receiver follows what it can tell from noise half of the time, be it the shortest of frames.
+    // The SNR at which the shortest frame succeeds half of the time.
     captureDb: Math.round(10 * toDecibel(success.ratioFor(airtimeUs(ACKNOWLEDGEMENT_BYTES), 0.5))) / 10,
     thermalNoiseDbm: THERMAL_NOISE_DBM,
     idealSensitivityDbm: THERMAL_NOISE_DBM + toDecibel(needed(family) / gain),
   };
 }
 
-/** @param moreDb above what 1 Mbit/s needs */
+/** @param moreDb required SNR relative to 1 Mbit/s */
 function dsss(mbitPerS: number, moreDb: number): WifiRate {
   const layer = layerOf("dsss", mbitPerS, moreDb, (bytes) => dsssUs(bytes, mbitPerS));
   return { layer, slotUs: 20, window: 31 };

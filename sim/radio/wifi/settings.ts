@@ -1,10 +1,9 @@
-/** The settings of Wi-Fi radios. */
 import { describe } from "../../base/parameters.ts";
 import { type WifiRateName, wifiRates } from "./rates.ts";
 
 const RATES = Object.keys(wifiRates) as [WifiRateName, ...WifiRateName[]];
 
-/** The radio of a scenario. */
+/** Scenario settings under `radio`. */
 export const parameters = describe({
   rate: {
     type: "choice",

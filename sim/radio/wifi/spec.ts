@@ -1,40 +1,39 @@
-/** A Wi-Fi network as plain data. */
+/** Serialisable description of a Wi-Fi network. */
 import type { LossModel } from "../../../models/link/link.ts";
 import type { RadioRows } from "../../net/air/radio-rows.ts";
 import type { WifiRateName } from "./rates.ts";
 
 /**
- * What a device does between messages. `deep`: it is off but for a clock, and joins its network again for each message. `light`: it stays
- * in the network, and wakes for some of the access point's beacons. `off`: its receiver stays on.
+ * A device's mode between messages. `deep`: off except for a clock; it associates again for each message. `light`: stays associated and
+ * wakes for some beacons. `off`: the receiver stays on.
  */
 export type SleepMode = "deep" | "light" | "off";
 
-/** How long a device takes until it can send, µs. */
+/** Delays before a device can send. */
 export interface Waking {
-  /** The radio starts. */
+  /** Radio start-up. */
   readonly startUs: number;
-  /** It joins the network, and has an address. */
+  /** Association and address assignment. */
   readonly joinUs: number;
-  /** For so much of that its processor is at work: it works out keys. */
+  /** CPU time within that, for key derivation. */
   readonly workUs: number;
 }
 
-/** Positions and path loss, worked out to received powers, decide who hears whom. */
+/** Connectivity follows from received powers, computed from positions and path loss. */
 export interface WifiSpec {
   readonly kind: "wifi";
   readonly rows: RadioRows;
   readonly rate: WifiRateName;
-  /** By node; access points are always on. */
+  /** Per node; access points are always on. */
   readonly isAccessPoint: readonly boolean[];
   readonly sleep: SleepMode;
   readonly waking: readonly Waking[];
-  /** After so long a device gives up to join, µs. */
   readonly joinTimeoutUs: number;
-  /** How long a device stays awake after its last packet of IP, µs. */
+  /** How long a device stays awake after its last IP packet. */
   readonly lingerUs: number;
-  /** From one beacon that devices in light sleep wake for to the next, µs. */
+  /** Interval of the beacons that light-sleeping devices wake for. */
   readonly beaconUs: number;
-  /** How often ESP-NOW repeats a message until it is acknowledged. */
+  /** ESP-NOW retransmission limit. */
   readonly espNowRetries: number;
   readonly transmitPowerDbm: number;
   readonly loss: LossModel;

@@ -1,4 +1,4 @@
-/** The work of `advise` on the file of a mesh: answers what its owner asks, first from the graph. */
+/** `resonance advise` for a mesh file: answers from the graph first, then from simulation. */
 import { basename, extname, join, relative, resolve, sep } from "node:path";
 import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/text.ts";
@@ -25,7 +25,7 @@ import { complain, print, programName } from "../terminal.ts";
 import { givenOf, optionOf, type Typed } from "./given.ts";
 import { adviseProgress } from "./progress.ts";
 
-/** Options that say nothing of a mesh, or what its file says. */
+/** Flags that do not apply to a mesh, or that its file determines. */
 const FOR_LOGS = [
   "alarm",
   "nodes",
@@ -39,16 +39,15 @@ const FOR_LOGS = [
   "visitCost",
   "unit",
 ] as const;
-/** For how long it may simulate where nobody says it, s: own choice, so that the whole answer takes less than a minute. */
+/** Default simulation time limit. Our choice: the whole answer takes under a minute. */
 const TIME_S = 45;
-/** Lines are no longer than this, so that sentences stay readable. */
+/** Maximum line length. */
 const WIDTH = 100;
 
 const ALL = Number.POSITIVE_INFINITY;
 const ANSWERS_FILE = "answers.txt";
 const GUESSED = "The results below rest on that guess:";
 
-/** The options that a mesh takes, as typed. */
 export interface TypedForMesh extends Typed {
   readonly places: string | undefined;
   readonly gateway: string | undefined;
@@ -107,7 +106,7 @@ To change something and run it again: ${program} sweep ${quoted(drafted)} --out 
   );
 });
 
-/** Writes all answers with all names beside the results. */
+/** Writes the unabridged answers to the result folder. */
 const keepAnswers = Effect.fnUntraced(function* (
   folder: string,
   found: AdvisedMesh,
@@ -145,7 +144,7 @@ function paragraphs(text: string): string {
   return `${wrap(printable(text), WIDTH, "  ").join("\n")}\n`;
 }
 
-/** Ends with what is known when the time is over, or with Ctrl-C. */
+/** Returns partial results on timeout or Ctrl-C. */
 function simulated(scenario: string, folder: string, timeS: number): Effect.Effect<Study, Failure> {
   const progress = adviseProgress();
   return endedBy(timeS, (signal) =>

@@ -1,4 +1,4 @@
-/** The work of `advise`: asks, drafts, simulates, and prints the recommendation. */
+/** `resonance advise` for a log: prompts for missing facts, drafts a scenario, simulates, and prints the recommendation. */
 import { basename, extname, join } from "node:path";
 import * as Prompt from "effect/cli/Prompt";
 import { TerminalCapabilities } from "effect/cli/TerminalCapabilities";
@@ -27,10 +27,10 @@ import { givenOf, longerCommand, type Typed } from "./given.ts";
 import { adviseProgress } from "./progress.ts";
 
 export const advised = Effect.fnUntraced(function* (log: string, typed: Typed) {
-  yield* givenOf(typed); // what is wrong is said before anything is asked
+  yield* givenOf(typed); // validate the flags before prompting
   const folder = typed.out ?? join("out", `advise-${basename(log, extname(log))}`);
   const startMs = performance.now();
-  // The questions are about the log: how it was understood comes first.
+  // Show how the log was parsed before asking about it.
   const asked = { log, folder, wishes: wishesOf(typed), unit: typed.unit, nodes: typed.nodes };
   const first = yield* reading(() => readLog(asked, tell));
   const readMs = performance.now() - startMs;
@@ -44,10 +44,10 @@ export const advised = Effect.fnUntraced(function* (log: string, typed: Typed) {
     return logQuestion(understood, isMarked ? readLog(now, tell) : first, () => readLog(now, tell, "all"), tell);
   });
   const program = programName();
-  // Ctrl-C ends the search; what is known by then is still told.
+  // Ctrl-C stops the search, but the partial result is still printed.
   yield* Effect.uninterruptible(
     Effect.gen(function* () {
-      // Reading the log took time, too; what people took to answer does not count.
+      // Reading the log counts against the time limit; prompts do not.
       const options = { folder, timeS: timeS - (readMs + performance.now() - saidMs) / 1000 };
       if (question.isAnyRadio) {
         const { compared, assumed, document } = yield* simulated((own) =>
@@ -70,7 +70,6 @@ function tell(sentence: string): void {
   process.stderr.write(`${sentence}\n`);
 }
 
-/** Reads a log, or says what is wrong with it. */
 function reading<A>(act: () => A): Effect.Effect<A, Failure> {
   return tried(() => blocking(act), logFailure);
 }
@@ -80,7 +79,7 @@ function withFlag([words, flag]: Assumed): string {
   return `${words} (${flag})`;
 }
 
-/** In a terminal, what only people know is asked for; elsewhere defaults stand. */
+/** Prompts in a terminal; elsewhere the defaults apply. */
 const answered = Effect.fnUntraced(function* (typed: Typed, { drafted, priority }: Drafted) {
   const { canPrompt } = yield* TerminalCapabilities;
   if (!canPrompt) return typed;
@@ -94,11 +93,11 @@ const answered = Effect.fnUntraced(function* (typed: Typed, { drafted, priority 
   return { ...typed, alarm, event, nodes, area, sockets };
 });
 
-/** Simulates while progress is shown; Ctrl-C: that is enough. */
+/** Shows progress while simulating; Ctrl-C stops early. */
 function simulated<A>(
   work: (listeners: Pick<AnswerOptions, "tell" | "onProgress" | "signal">) => Promise<A>,
 ): Effect.Effect<A, Failure> {
-  beginSweepThread(); // the first look takes one thread: a second core loads the next one meanwhile
+  beginSweepThread(); // the first stage uses one thread, so load the next meanwhile
   const progress = adviseProgress();
   const failureOf = (error: unknown) =>
     error instanceof ScenarioError ? wrongInput(...problemSentences(error.problems)) : fault(error);
@@ -110,13 +109,13 @@ function simulated<A>(
 const check = (isFine: (text: string) => boolean, expected: string) => (text: string) =>
   text.trim() === "" || isFine(text) ? Effect.succeed(text) : Effect.fail(`Expected ${expected}`);
 
-/** "yes", "No", "y". */
+/** Accepts "yes", "No", "y". */
 function socketsOf(text: string): "yes" | "no" | undefined {
   const [letter = ""] = text.trim().toLowerCase();
   return (["yes", "no"] as const).find((word) => word[0] === letter && word.startsWith(text.trim().toLowerCase()));
 }
 
-/** Asked of a log of texts with a priority. */
+/** For a text log with a priority column. */
 const eventQuestion = ({ column, values }: Priority) =>
   Prompt.String({
     message: `Which messages must not be missed? Those whose ${printable(column)} is … (${printable(values.join(", "))}; Enter: not known)`,
@@ -126,7 +125,7 @@ const eventQuestion = ({ column, values }: Priority) =>
     ),
   });
 
-/** Asked one after the other; an empty answer leaves it to the log, or to the default. */
+/** An empty answer selects the value from the log, or the default. */
 const QUESTIONS = {
   alarm: Prompt.String({
     message: 'Which readings are an alarm? (such as ">62 °C"; Enter: guess from the log)',

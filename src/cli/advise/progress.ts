@@ -10,7 +10,7 @@ const WORDS: { readonly [stage in Stage]: (progress: SweepProgress) => string } 
   break: () => "Injecting faults (Ctrl-C to stop early)",
 };
 
-/** One line that replaces itself on a terminal; elsewhere only what stays. */
+/** A self-replacing progress line on a terminal; elsewhere only permanent lines. */
 export function adviseProgress() {
   const line = progressLine();
   return { ...line, show: (stage: Stage, progress: SweepProgress) => line.replace(WORDS[stage](progress)) };

@@ -1,4 +1,4 @@
-/** The work of `cluster`: simulates, and prints what to use. */
+/** Implementation of `resonance cluster`: simulates the alternatives and prints the recommendation. */
 import { join } from "node:path";
 import * as Effect from "effect/Effect";
 import { printable, wrap } from "../../../reports/text.ts";
@@ -23,7 +23,7 @@ import { attempt, type Failure, tried, wrongInput } from "../failure.ts";
 import { studyPageIn } from "../study-page.ts";
 import { print, programName } from "../terminal.ts";
 
-/** The options as typed. */
+/** The flags as typed. */
 export interface TypedForCluster extends Omit<SaidOfCluster, "model" | "machines"> {
   readonly model: string | undefined;
   readonly machines: string | undefined;
@@ -32,9 +32,9 @@ export interface TypedForCluster extends Omit<SaidOfCluster, "model" | "machines
   readonly json: boolean;
 }
 
-/** Lines are no longer than this, so that sentences stay readable. */
+/** Maximum line length. */
 const WIDTH = 100;
-/** Most answers take a few seconds. Own choice. */
+/** Default time limit; most answers take a few seconds. Our choice. */
 const TIME_S = 30;
 
 const INTRODUCTION = `resonance cluster estimates whether your machines run a language model better together or alone.
@@ -74,12 +74,11 @@ function timeOf(text: string | undefined): Effect.Effect<number, Failure> {
   return Effect.fail(wrongInput(`--time ${JSON.stringify(text)}: expected a second or more, such as 30 s.`));
 }
 
-/** A part of a path. */
 function nameOf({ question }: AskedCluster): string {
   return question.model.name.toLowerCase().replaceAll(/[^\p{L}\p{N}.]+/gu, "-");
 }
 
-/** Ends with what is known when the time is over, or with Ctrl-C. */
+/** Returns partial results on timeout or Ctrl-C. */
 function answered(asked: AskedCluster, folder: string, timeS: number): Effect.Effect<ClusterAnswer, Failure> {
   return endedBy(timeS, (signal) =>
     attempt(async () => {

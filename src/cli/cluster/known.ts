@@ -1,4 +1,4 @@
-/** Whether the names in a question about a cluster are known: answered before the simulator is loaded, which takes seconds. */
+/** Validates the names in a cluster query before the simulator is loaded, which takes seconds. */
 import type * as Effect from "effect/Effect";
 import { machinesOf } from "../../library/cluster/machines.ts";
 import { modelOf } from "../../library/cluster/model.ts";
@@ -8,7 +8,7 @@ import type { TypedForCluster } from "./clustered.ts";
 
 type Names = Pick<TypedForCluster, "model" | "quantization" | "machines" | "network">;
 
-/** Fails with what is not understood. */
+/** Fails for an unknown model, machine or network. */
 export function known({ model, quantization, machines, network }: Names): Effect.Effect<void, Failure> {
   return tried(() => {
     if (model !== undefined) modelOf(model, quantization);

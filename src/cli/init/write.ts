@@ -1,4 +1,4 @@
-/** Reads a log, and puts a scenario for it where it was asked for. */
+/** Implementation of `resonance init`: drafts a scenario from a log and writes it. */
 import { writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type * as Effect from "effect/Effect";
@@ -12,10 +12,10 @@ import { blocking } from "../blocking.ts";
 import { type Failure, tried, wrongInput } from "../failure.ts";
 import { logFailure } from "../inspected.ts";
 
-/** What was asked for beside the file; `out` is the scenario's path, where it is not to go to stdout. */
+/** `out` is the scenario's path; `undefined` means stdout. */
 export type Given = Omit<DraftOptions, "folder"> & { readonly out: string | undefined };
 
-/** A scenario for a log, written to `out` where one is given. */
+/** Drafts a scenario for a log, and writes it to `out` if given. */
 export function draftInto(file: string, given: Given): Effect.Effect<Draft, Failure> {
   return tried(() => {
     const folder = given.out === undefined ? process.cwd() : dirname(resolve(given.out));

@@ -1,4 +1,4 @@
-/** Collects what became of each alarm of a log at the member shown. */
+/** Collects the outcome of each logged alarm at the sink or first subscriber, identified by its position in the log. */
 import { MS_PER_S, US_PER_MS, US_PER_S } from "../../../sim/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { AlarmFate } from "../alarm-fate.ts";
@@ -6,10 +6,10 @@ import type { AlarmRule } from "./alarm.ts";
 import type { Events } from "./detection.ts";
 import { alarmAt } from "./log-alarms.ts";
 
-/** Alarms of all nodes, at most. Own choice: about 300 KB of JSON for a protocol, and more than anyone reads one by one. */
+/** Limit over all nodes. Our choice: about 300 KB of JSON per protocol, more than anyone reads. */
 export const MOST_ALARMS = 2000;
 
-/** What became of an event: see `Found`. */
+/** Detection delay and stale time of an event. */
 export interface Noticed {
   readonly delayUs: number;
   readonly staleUs: number;
@@ -21,8 +21,8 @@ export class AlarmFates {
   #events = 0;
 
   /**
-   * Takes up the events of a node whose sensor plays a log; of any other, nothing.
-   * @param noticed by event; those that are missing were missed
+   * Adds a node's events; ignored unless its sensor plays a log.
+   * @param noticed by event index; absent events were missed
    */
   add(node: NodeSpec, events: Events, noticed: ReadonlyMap<number, Noticed>, rule: AlarmRule | undefined): void {
     if (node.sensor?.log === undefined) return;
@@ -32,7 +32,7 @@ export class AlarmFates {
     this.#fates.push(...fatesOf(node, events, noticed, rule));
   }
 
-  /** By node, each node's in the order of the log; `undefined` where nothing says what became of them, or they are too many. */
+  /** Outcomes by node, in log order; `undefined` if they are undefined or too many. */
   all(): readonly AlarmFate[] | undefined {
     return this.#isKnown && this.#events <= MOST_ALARMS ? this.#fates : undefined;
   }
@@ -59,7 +59,7 @@ function fatesOf(
       node: name,
       source,
       startMs,
-      // Labelled ends are included: windows last 1 µs longer.
+      // Labelled ends are inclusive, so windows last 1 µs longer.
       lastsS: Math.floor((alarm.endUs - alarm.startUs) / US_PER_MS) / MS_PER_S,
       delayS: delayUs === undefined ? null : delayUs / US_PER_S,
       staleS: Number.isNaN(staleUs) ? null : staleUs / US_PER_S,

@@ -1,38 +1,38 @@
-/** When a value is alarming: one rule for the truth and for what is believed of it. */
+/** Applies an alarm rule to a time series, the same way for ground truth and estimates. */
 import { RateOfChange } from "../../../sim/base/rate-of-change.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { Column } from "../metrics/column.ts";
 
-/** The scenario's rule: exactly one of its members is given. */
+/** The scenario's alarm rule; exactly one field is set. */
 export type AlarmRule = NonNullable<AudienceSettings["alarm"]>;
 
 /**
- * Until when a value that holds from `atUs` on is in alarm, µs: `Infinity` for as long as it holds, an instant not after
- * `atUs` where it is not in alarm at all. Called with the steps of one course, in time order.
+ * The time until which a value set at `atUs` is in alarm: `Infinity` for as long as it holds, at most `atUs` if not in alarm. Call it in
+ * time order for one series.
  */
 type AlarmedUntil = (atUs: number, value: number) => number;
 
-/** The runs of alarm of one piecewise constant course. */
+/** The alarm intervals of one piecewise constant series. */
 export class AlarmRuns {
-  /** When each run began and ended, µs: maximal runs, in time order, none of them empty. */
+  /** Maximal, non-empty intervals in time order. */
   readonly startUs = new Column(8);
   readonly endUs = new Column(8);
   readonly #alarmedUntil: AlarmedUntil;
   #sinceUs = Number.NaN;
   #untilUs = Number.NEGATIVE_INFINITY;
-  /** Since when nothing is known of the course; `Infinity`: it is known. */
+  /** Start of the current data gap; `Infinity` outside one. */
   #unknownUs = Number.POSITIVE_INFINITY;
 
   constructor(rule: AlarmRule) {
     this.#alarmedUntil = alarmedUntil(rule);
   }
 
-  /** Since when the course is in alarm after its last step, µs; NaN where it is not. */
+  /** Start of the current alarm; NaN if there is none. */
   get sinceUs(): number {
     return this.#sinceUs;
   }
 
-  /** The course has this value from `atUs` on, not before the step before. NaN: it has none, and is not in alarm. */
+  /** Sets the value from `atUs` on; times must not decrease. NaN is no value, and no alarm. */
   step(atUs: number, value: number): void {
     const endedUs = Math.min(this.#untilUs, this.#unknownUs);
     const untilUs = this.#alarmedUntil(atUs, value);
@@ -46,14 +46,14 @@ export class AlarmRuns {
     }
   }
 
-  /** Nothing is known from `atUs` until the next step. An alarm that holds before and after is one; any other ends here. */
+  /** Starts a data gap. An alarm that holds on both sides of it is one alarm; any other ends here. */
   pause(atUs: number): void {
     if (this.#untilUs < atUs) this.#close(this.#untilUs);
     this.#alarmedUntil(atUs, Number.NaN);
     this.#unknownUs = atUs;
   }
 
-  /** The course ends; an alarm that is on ends with it. */
+  /** Ends the series and any active alarm. */
   end(atUs: number): void {
     this.#close(Math.min(atUs, this.#untilUs, this.#unknownUs));
   }
@@ -74,12 +74,12 @@ function alarmedUntil(rule: AlarmRule): AlarmedUntil {
     const change = new RateOfChange(rate.change, rate.within);
     return (atUs, value) => change.alarmedUntil(atUs, value);
   }
-  // A value of NaN is on neither side.
+  // NaN fails both comparisons.
   const { low, high } = boundsOf(rule);
   return (_atUs, value) => (value < low || value > high ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY);
 }
 
-/** Between which values a reading is not alarming by itself. */
+/** The range of readings that a threshold rule treats as normal. */
 export function boundsOf({ outside, above, below }: Partial<AlarmRule> = {}) {
   const low = outside?.[0] ?? below ?? Number.NEGATIVE_INFINITY;
   return { low, high: outside?.[1] ?? above ?? Number.POSITIVE_INFINITY };

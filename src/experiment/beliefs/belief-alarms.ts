@@ -4,7 +4,7 @@ import { type AlarmRule, AlarmRuns } from "./alarm.ts";
 import type { AlarmNews } from "./detection.ts";
 import type { Knowledge } from "./knowledge.ts";
 
-/** The runs of alarm of one belief, with the news that it was in alarm after. */
+/** The alarm intervals of one estimate, and the updates that left it in alarm. */
 export class BeliefAlarms {
   readonly runs: AlarmRuns;
   readonly #atUs = new Column(8);
@@ -15,7 +15,10 @@ export class BeliefAlarms {
     this.runs = new AlarmRuns(rule);
   }
 
-  /** News arrive, not before those before. @param takenUs when the reading that they tell of was taken */
+  /**
+   * Applies an update; times must not decrease.
+   * @param takenUs when its reading was taken
+   */
   step(atUs: number, value: number, takenUs = atUs): void {
     this.runs.step(atUs, value);
     const { sinceUs } = this.runs;
@@ -30,7 +33,7 @@ export class BeliefAlarms {
   }
 }
 
-/** The alarms of a belief. Of news that arrive at one instant, the newest counts. */
+/** Computes an estimate's alarms. Of simultaneous updates, the last counts. */
 export function alarmsOf(known: Knowledge, rule: AlarmRule, endUs: number): BeliefAlarms {
   const alarms = new BeliefAlarms(rule);
   for (let i = 0; i < known.length; i++) {

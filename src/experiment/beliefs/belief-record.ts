@@ -1,4 +1,4 @@
-/** Watches a run and keeps what judged members of the audience learnt, and when. */
+/** Records which updates each evaluated subscriber received from each node, and derives its estimates. */
 
 import { decimalOf } from "../../../sim/base/digits.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -8,13 +8,13 @@ import { courseOf, type Trend } from "./course.ts";
 import type { JudgedMembers } from "./judged-members.ts";
 import type { Knowledge } from "./knowledge.ts";
 
-/** A broker's news of a node's connection, as a member received it. */
+/** A broker's report on a node's connection, as a subscriber received it. */
 export interface Status {
   readonly atUs: number;
   readonly isConnected: boolean;
 }
 
-/** Messages of one origin by their time stamps, which rise. */
+/** One origin's messages, by ascending timestamp. */
 interface Published {
   readonly stampMs: Column;
   readonly takenUs: Column;
@@ -22,28 +22,27 @@ interface Published {
 }
 
 /**
- * Keeps news only: a message that is older, by its time stamp, than one that the member knows already changes no belief.
- * 32 bytes for each; a dozen or so for each message.
+ * Keeps only fresh updates: a message older than one already received changes no estimate. Takes 32 bytes per update and about a dozen per
+ * message.
  */
 export class BeliefRecord implements Observer {
   readonly judged: JudgedMembers;
   readonly #nodes: number;
   readonly #indexByName: ReadonlyMap<string, number>;
   readonly #published: (Published | undefined)[] = [];
-  /** Per pair, the rank among its origin's messages of the newest one known, or −1. */
+  /** Per pair: index of the newest message received, or −1. */
   readonly #newest: Int32Array;
   readonly #pair = new Column();
   readonly #atUs = new Column();
   readonly #takenUs = new Column();
   readonly #value = new Column();
-  /** Of those news that say how a value will go on. */
+  /** Only for updates that carry a trend. */
   readonly #trends = new Map<number, Trend>();
-  /** By pair, in the order of time. */
+  /** Per pair, in time order. */
   readonly #statuses = new Map<number, Status[]>();
-  /** The news of pair p are the entries order[start[p]] … order[start[p + 1] − 1]. */
+  /** The updates of pair p are order[start[p]] … order[start[p + 1] − 1]. */
   #index: { readonly start: Int32Array; readonly order: Int32Array; readonly length: number } | undefined;
 
-  /** @param names of all nodes */
   constructor(names: readonly string[], judged: JudgedMembers) {
     this.judged = judged;
     this.#nodes = names.length;
@@ -96,12 +95,12 @@ export class BeliefRecord implements Observer {
     else told.push({ atUs, isConnected });
   }
 
-  /** All news of a node's connection that the member in this slot received, in order. */
+  /** The connection reports about a node that this slot's subscriber received, in order. */
   statuses(slot: number, node: number): readonly Status[] {
     return this.#statuses.get(slot * this.#nodes + node) ?? [];
   }
 
-  /** What the member in this slot learnt of a node. */
+  /** The updates from a node that this slot's subscriber received. */
   knowledge(slot: number, node: number): Knowledge {
     const { start, order } = this.#sorted();
     const pair = slot * this.#nodes + node;
@@ -114,7 +113,7 @@ export class BeliefRecord implements Observer {
     };
   }
 
-  /** What the member in this slot believed of a node, where messages may say how a value goes on. */
+  /** This slot's estimate of a node, with trends extrapolated. */
   beliefs(
     slot: number,
     node: number,
@@ -127,7 +126,7 @@ export class BeliefRecord implements Observer {
     return courseOf(known, (i) => this.#trends.get(order[first + i]), samplePeriodUs, durationUs);
   }
 
-  /** The news by pair, each pair's in time order: a counting sort, done anew where news have come since. */
+  /** Groups updates by pair with a stable counting sort, cached until more arrive. */
   #sorted(): { readonly start: Int32Array; readonly order: Int32Array } {
     const { length } = this.#pair;
     if (this.#index?.length === length) return this.#index;
@@ -142,7 +141,7 @@ export class BeliefRecord implements Observer {
   }
 }
 
-/** The position of a time stamp among rising ones, or −1; mostly it is one of the last. */
+/** Binary search that tries the last element first; −1 if absent. */
 function rankOf(stamps: Column, stampMs: number): number {
   let low = 0;
   let high = stamps.length - 1;

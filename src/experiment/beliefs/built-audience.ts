@@ -1,4 +1,4 @@
-/** The audience of a scenario as it is judged: by which rules, and whose beliefs. */
+/** Sets up the evaluation of subscribers' estimates: its rules, the subscribers evaluated, and its assumptions and warnings. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { AudienceRules } from "./case.ts";
@@ -6,20 +6,19 @@ import { type JudgedMembers, judgedMembers } from "./judged-members.ts";
 import { isGiven, limitsSentences } from "./limits.ts";
 import { Truth } from "./truth.ts";
 
-/** The same for every protocol of a scenario. */
+/** Shared by all protocols of a scenario. */
 export interface BuiltAudience {
   readonly rules: AudienceRules;
   readonly judged: JudgedMembers;
-  /** The nominal interval between samples, µs. */
+  /** The nominal sampling period. */
   readonly samplePeriodUs: number;
 }
 
-/** The world, as far as judging depends on it. */
 interface JudgedWorld {
   readonly seed: string;
   readonly nodes: readonly NodeSpec[];
   readonly durationUs: number;
-  /** The member that each node stands for, or −1. */
+  /** Each node's subscriber index, or −1. */
   readonly members: Int32Array;
   readonly samplePeriodUs: number;
 }
@@ -33,7 +32,10 @@ export function buildAudience(rules: AudienceRules, world: JudgedWorld): BuiltAu
   return { rules, judged: judgedMembers(members, sampled, seed), samplePeriodUs };
 }
 
-/** What a reader of events, alarms and ages must know, in sentences. @param unit of the sensors' values */
+/**
+ * Describes how events, alarms and ages are defined.
+ * @param unit of the sensor values
+ */
 export function audienceAssumptions(
   { rules, judged }: BuiltAudience,
   nodes: readonly NodeSpec[],
@@ -77,7 +79,7 @@ function isWithoutSubjects(sensing: readonly NodeSpec[]): boolean {
   return sensing.every(({ sensor }) => sensor?.subjects === undefined);
 }
 
-/** Where neither a limit nor the sensor says what matters. */
+/** For a scenario with neither alarm limits nor labelled events. */
 function withoutEvents(sensing: readonly NodeSpec[]): string[] {
   if (sensing.some(({ sensor }) => sensor?.windows !== undefined)) return [];
   return [
@@ -93,7 +95,7 @@ function aboutEvents({ grace }: AudienceRules, sensing: readonly NodeSpec[]): st
   ];
 }
 
-/** What is set and decides nothing, and what is left out so that nobody can tell what silence misses. */
+/** Warns about settings without effect, and about missing ones needed to measure what suppression misses. */
 export function audienceWarnings(rules: AudienceRules, nodes: readonly NodeSpec[]): string[] {
   const sensing = nodes.filter(({ sensor }) => sensor !== undefined);
   if (rules.bySubject && sensing.length > 0 && isWithoutSubjects(sensing))

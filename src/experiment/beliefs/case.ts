@@ -1,33 +1,33 @@
-/** The case that is judged, and its rules. */
+/** Inputs and rules for evaluating subscribers' estimates. */
 import type { Outage } from "../../../sim/energy/outages.ts";
 import type { SignOfLife } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { AudienceSettings } from "../../scenario/resolved.ts";
 
-/** What matters of a node. */
+/** A node's tolerance and alarm rule. */
 export type Limits = Pick<AudienceSettings, "tolerance" | "alarm">;
 
-/** What matters to the audience, as the scenario says it. */
+/** The scenario's evaluation rules. */
 export interface AudienceRules extends Limits, Pick<AudienceSettings, "grace"> {
-  /** By node, its own limits in the place of the others; see `rulesFor`. */
+  /** Per-node overrides; see `rulesFor`. */
   readonly perNode?: readonly (Limits | undefined)[];
-  /** Samples are no single readings and have no limits: an event is heard of by a message about it. */
+  /** Samples are texts or several quantities, without limits: any message about an event detects it. */
   readonly bySubject?: true;
 }
 
-/** One protocol's run, as far as its audience is judged. */
+/** What the evaluation needs from one protocol's run. */
 export interface Case {
   readonly nodes: readonly NodeSpec[];
   readonly durationUs: number;
-  /** Events, false alarms and time before this instant are not counted, µs; what was learnt before it stays known. */
+  /** Events, false alarms and time before this are not counted, but earlier updates remain valid. */
   readonly warmupUs?: number | undefined;
-  /** The nominal interval between samples, µs. */
+  /** The nominal sampling period. */
   readonly samplePeriodUs: number;
   readonly rules: AudienceRules;
-  /** What the protocol promises of a living node. */
+  /** The heartbeats that the protocol guarantees. */
   readonly signsOfLife: readonly SignOfLife[];
-  /** When each node died, µs, or `Infinity`. */
+  /** Each node's time of death, or `Infinity`. */
   readonly diedUs: Float64Array;
-  /** When a node was down for a while; left out: none was. */
+  /** A node's temporary outages. Default: none. */
   outages?(node: number): readonly Outage[];
 }

@@ -3,17 +3,17 @@
 import { Column } from "../metrics/column.ts";
 import type { Knowledge } from "./knowledge.ts";
 
-/** How a reading is believed to go on. */
+/** A linear trend sent with a reading. */
 export interface Trend {
-  /** Change with every sample. */
+  /** Change per sample. */
   readonly perSample: number;
-  /** When the reading was published, µs: what it says holds for the last sample before. */
+  /** Publication time; the value refers to the last sample before it. */
   readonly publishedUs: number;
 }
 
 /**
- * Beliefs as steps: with every sample that the node takes, a member that knows a trend believes its next value.
- * @param trendOf of the i-th news; `undefined`: the value stays
+ * Expands updates with trends into a step series, with one step per sampling period.
+ * @param trendOf the i-th update's trend; `undefined`: the value is constant
  */
 export function courseOf(
   known: Knowledge,

@@ -1,6 +1,6 @@
 /**
- * When a member takes a node for dead: silence and death look alike, unless silence has an end that was promised, or a broker
- * says that it lost the node.
+ * When a subscriber considers a node dead. Suppression and death look alike unless the protocol guarantees heartbeats or a broker reports
+ * the lost connection.
  */
 
 import type { Outage } from "../../../sim/energy/outages.ts";
@@ -9,22 +9,19 @@ import { Column } from "../metrics/column.ts";
 import type { Status } from "./belief-record.ts";
 import type { Knowledge } from "./knowledge.ts";
 
-/**
- * A node counts as dead after one and a half times the longest silence that its protocol promises: what MQTT 3.1.1, clause
- * 3.1.2.10, prescribes for brokers, here for every protocol.
- */
+/** A node counts as dead after 1.5 heartbeat intervals, as MQTT 3.1.1 (3.1.2.10) prescribes for brokers. Applied to every protocol. */
 const PATIENCE = 1.5;
 
-/** A promise as one member sees it kept. */
+/** The heartbeat that one subscriber can expect. */
 export interface Vigil {
-  /** The longest silence promised, µs. */
+  /** Maximum time between heartbeats. */
   readonly everyUs: number;
   readonly carriedBy: SignOfLife["carriedBy"];
 }
 
 /**
- * The shortest silence that is promised to a member; `undefined`: it may last for ever.
- * @param isBroker whether connections end at this member
+ * The shortest heartbeat interval guaranteed to a subscriber; `undefined` if there is none.
+ * @param isBroker whether connections end at this subscriber
  */
 export function vigilOf(signs: readonly SignOfLife[], samplePeriodUs: number, isBroker: boolean): Vigil | undefined {
   return signs
@@ -33,34 +30,34 @@ export function vigilOf(signs: readonly SignOfLife[], samplePeriodUs: number, is
     .sort((a, b) => a.everyUs - b.everyUs)[0];
 }
 
-/** What one member learnt of one node. */
+/** What one subscriber received about one node. */
 export interface Learnt {
   readonly known: Knowledge;
-  /** What a broker told it of the node's connection. */
+  /** The broker's reports on the node's connection. */
   readonly statuses: readonly Status[];
 }
 
-/** What members made of silence, over all pairs of a node and a judged member. */
+/** Failure detection statistics over all pairs of a node and an evaluated subscriber. */
 export class Notices {
   readonly delaysUs = new Column(8);
-  /** Pairs of a dead node and a member that did not notice. */
+  /** Pairs in which a death went undetected. */
   unnoticed = 0;
-  /** How often a living node was taken for dead; counted where messages are promised, or a broker tells. */
+  /** False positives; counted only with guaranteed messages or broker reports. */
   falseNotices = 0;
-  /** Whether messages were promised to anyone, or a broker reported connections. */
+  /** Whether any pair had guaranteed messages or broker reports. */
   isPromised = false;
   readonly #warmupUs: number;
 
-  /** @param warmupUs deaths and false notices before this instant are not counted */
+  /** @param warmupUs earlier deaths and false positives are not counted */
   constructor(warmupUs = 0) {
     this.#warmupUs = warmupUs;
   }
 
   /**
-   * @param startUs from when on the member expects something: the node's first sample
+   * @param startUs the node's first sample
    * @param diedUs when the node died, or `Infinity`
-   * @param untilUs when the member itself died, or the run ended
-   * @param outages when the node was down for a while: nobody errs who takes it for dead then
+   * @param untilUs when the subscriber died or the run ended
+   * @param outages temporary outages, during which a suspicion is not a false positive
    */
   add(
     learnt: Learnt,
@@ -89,10 +86,10 @@ export class Notices {
   }
 }
 
-/** A time for which a member takes a node for dead, µs: from, to. */
+/** An interval in which a subscriber considers a node dead. */
 type Doubt = readonly [fromUs: number, toUs: number];
 
-/** From each word that the node is lost to the one that it is back, or `Infinity`. */
+/** From each disconnect report to the next connect report, or `Infinity`. */
 function lossesIn(statuses: readonly Status[]): Doubt[] {
   const isNews = ({ isConnected }: Status, i: number) => i === 0 || statuses[i - 1].isConnected !== isConnected;
   const turns = statuses.filter(isNews);
@@ -110,7 +107,7 @@ function longSilences(known: Knowledge, patienceUs: number, startUs: number, end
   return found;
 }
 
-/** How many begin after the warm-up; those that overlap are one. */
+/** Counts intervals that start after the warm-up, merging overlapping ones. */
 function apart(doubts: readonly Doubt[], warmupUs: number): number {
   let count = 0;
   let untilUs = -1;
@@ -122,8 +119,8 @@ function apart(doubts: readonly Doubt[], warmupUs: number): number {
 }
 
 /**
- * The last sign of life. Over a connection the node also answers for itself whenever it has said nothing for the interval;
- * these packets hand nothing to the application, so they are taken to arrive at once and always.
+ * The last heartbeat. Over a connection, an idle node also sends keep-alives; they never reach the application, so they are assumed to
+ * arrive instantly and reliably.
  */
 function lastHeardUs(known: Knowledge, { everyUs, carriedBy }: Vigil, startUs: number, diedUs: number): number {
   const messageUs = known.length === 0 ? startUs : known.atUs(known.length - 1);

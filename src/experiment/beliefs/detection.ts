@@ -1,49 +1,47 @@
-/** Events that a belief detected, and its false alarms. */
+/** Matches an estimate's alarms to ground-truth events: detections and false alarms. */
 import { firstWhere } from "../statistics/bisect.ts";
 
-/** Events of one node's truth as [start, end), disjoint and in time order, µs. */
+/** One node's ground-truth events as [start, end), disjoint and in time order. */
 export interface Events {
   readonly startUs: Float64Array;
   readonly endUs: Float64Array;
-  /** The reading before each, NaN where there was none; left out where events are labelled. */
+  /** The reading before each event, or NaN; omitted for labelled events. */
   readonly before?: Float64Array;
 }
 
-/** News after which a belief was in alarm, in the order of time. */
+/** Updates that left an estimate in alarm, in time order. */
 export interface AlarmNews {
   readonly atUs: Float64Array;
-  /** When the reading that they tell of was taken; `Infinity`: with them, the belief entered alarm. */
+  /** When each reading was taken; `Infinity` if this update started the alarm. */
   readonly takenUs: Float64Array;
-  /** What was believed from then on. */
+  /** The estimate from then on. */
   readonly values: Float64Array;
 }
 
-/** What a belief is held against. */
 export interface Limits {
-  /** An alarm that arrives so long after its end still counts, µs. */
+  /** An alarm still counts this long after its event's end, µs. */
   readonly grace: number;
-  /** A belief so near the truth is right; `undefined`: only the truth itself is. */
+  /** An estimate this close to the ground truth is correct. Default: 0. */
   readonly tolerance?: number | undefined;
-  /** False alarms before this instant are not counted, µs. */
+  /** Earlier false alarms are not counted. */
   readonly warmupUs?: number;
 }
 
-/** The first of the events that begins after the warm-up; their number where none does. */
+/** Index of the first event that starts after the warm-up, or their count. */
 export function firstMeasured({ startUs }: Events, warmupUs = 0): number {
   return firstWhere(-1, startUs.length, (at) => startUs[at] >= warmupUs);
 }
 
-/** Which of rising instants is the last one not after another; −1: none. */
+/** Index of the last start time at or before `atUs`, or −1. */
 export function lastBegun(startUs: Float64Array, atUs: number): number {
   return firstWhere(-1, startUs.length, (at) => startUs[at] > atUs) - 1;
 }
 
 /**
- * A belief that *enters* alarm, at the start of a run of alarm, detects the event that began last, where that is not over
- * for longer than the grace; else it is a false alarm. Where readings flicker about the limit, a belief can be in alarm already: if it
- * was right before the event, within the tolerance, it detects the event by an alarming reading taken in it. So being alarmed for ever,
- * rightly or not, pays one event at most.
- * @param detected is told of each event detected, once, with its delay
+ * An estimate that *enters* alarm detects the latest event, unless that ended more than the grace period ago, which makes it a false alarm.
+ * With readings that flicker around the limit, the estimate may be in alarm already: if it was within tolerance before the event, an
+ * alarming reading from the event detects it. A permanent alarm thus detects at most one event.
+ * @param detected called once per detected event
  * @returns the number of false alarms
  */
 export function detect(

@@ -4,13 +4,13 @@ import { type AlarmRule, AlarmRuns } from "./alarm.ts";
 import type { Events } from "./detection.ts";
 import type { Truth } from "./truth.ts";
 
-/** The labelled windows where the truth has them, else the runs of alarm of its samples; is told the steps of the truth. */
+/** Finds ground-truth events: the labelled windows if there are any, else the alarm intervals of the samples fed to it. */
 export class EventSearch {
   readonly #truth: Truth;
   readonly #labelled: Events | undefined;
   readonly #runs: AlarmRuns | undefined;
   readonly #before = new Column(8);
-  /** The last reading, and the one before the alarm that is on. */
+  /** The last reading, and the one before the current alarm. */
   #last = Number.NaN;
   #beforeThis = Number.NaN;
 
@@ -20,7 +20,7 @@ export class EventSearch {
     this.#runs = this.#labelled === undefined && rule !== undefined ? new AlarmRuns(rule) : undefined;
   }
 
-  /** @param value NaN: the sensor is absent */
+  /** @param value NaN in a data gap */
   step(atUs: number, value: number): void {
     const runs = this.#runs;
     if (runs === undefined) return;
@@ -31,12 +31,12 @@ export class EventSearch {
     if (!Number.isNaN(value)) this.#last = value;
   }
 
-  /** An alarm is in the list once it has ended. */
+  /** An alarm is listed only once it has ended. */
   #noteBefore(runs: AlarmRuns): void {
     if (runs.startUs.length > this.#before.length) this.#before.push(this.#beforeThis);
   }
 
-  /** All events, once the truth has been told to its end; `undefined` where nothing says what one is. */
+  /** All events, after the last step; `undefined` without labels or an alarm rule. */
   events(): Events | undefined {
     if (this.#runs === undefined) return this.#labelled;
     this.#runs.end(this.#truth.endUs);

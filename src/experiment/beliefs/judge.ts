@@ -1,4 +1,4 @@
-/** Judges an audience's beliefs by one set of rules for every protocol. */
+/** Evaluates subscribers' estimates against the ground truth, by the same rules for every protocol. */
 
 import { computed } from "../metrics/declaration.ts";
 import { BELIEFS } from "../metrics/declared/beliefs.ts";
@@ -16,12 +16,12 @@ import { Tally } from "./tally.ts";
 import { traceOf } from "./trace.ts";
 import { Truth } from "./truth.ts";
 
-/** A judged member and what it learnt of the node in question. */
+/** A subscriber's slot with its updates and estimates of one node. */
 interface Pair extends Known {
   readonly slot: number;
 }
 
-/** Judges the beliefs of every member in the record about every node but itself. Pure. */
+/** Evaluates every recorded subscriber's estimates of every other node. Pure. */
 export function judge(record: BeliefRecord, subject: Case): Judgement {
   const tally = new Tally(subject.nodes.length, subject.rules, subject.warmupUs);
   const fates = new AlarmFates();
@@ -36,7 +36,7 @@ export function judge(record: BeliefRecord, subject: Case): Judgement {
   };
 }
 
-/** Slots follow the order of the nodes: the sink's, or the first member's. */
+/** Slots are in node order, so this is the sink or the first subscriber. */
 const SHOWN = 0;
 
 function judgeNode(record: BeliefRecord, subject: Case, node: number, tally: Tally, fates: AlarmFates): void {
@@ -62,7 +62,6 @@ function judgeNode(record: BeliefRecord, subject: Case, node: number, tally: Tal
   awaitSigns(record, subject, node, truth.startUs, pairs, tally);
 }
 
-/** What a member made of the events of a node. */
 function judgeEvents(
   events: Events,
   pair: Pair,
@@ -73,7 +72,7 @@ function judgeEvents(
 ): void {
   const rules = rulesFor(all, node);
   const noticed = pair.slot === SHOWN ? new Map<number, Noticed>() : undefined;
-  // Events of the warm-up stay in the list, or their late detection would be a false alarm.
+  // Warm-up events stay in the list, or their late detection would be a false alarm.
   const first = firstMeasured(events, warmupUs);
   const found: Found = (event, delayUs, staleUs) => {
     if (event < first) return;
@@ -96,7 +95,7 @@ function pairsOf(record: BeliefRecord, subject: Case, node: number): Pair[] {
   return others.map((slot) => ({ slot, ...knownOf(record, subject, slot, node) }));
 }
 
-/** One pass over the truth, for all members: it may be dear to compute. Gives the node's events where they are defined. */
+/** One pass over the ground truth, which may be costly, for all subscribers. Returns the node's events, if defined. */
 function walkTruth(
   truth: Truth,
   pairs: readonly Pair[],

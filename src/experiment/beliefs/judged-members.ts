@@ -1,33 +1,27 @@
-/** Whose beliefs are judged: all of the audience, or as many of it as time and memory allow. */
+/** Selects the subscribers to evaluate: all, or a sample that fits the time and memory budget. */
 import { bits32, deriveKey, keyOf } from "../../../sim/base/chance.ts";
 import { NOT_A_MEMBER } from "../build/audience.ts";
 
 /**
- * Samples that are compared with beliefs at most, summed over members. Own choice: where every one of them is sent and
- * delivered, a comparison was measured to take about a microsecond and 120 bytes.
+ * Budget of sample comparisons over all subscribers. Our choice: with every sample delivered, one was measured at about 1 µs and 120 bytes.
  */
 const COMPARISONS_MAX = 2_000_000;
 
-/** A node as far as this choice depends on it. */
 export interface SampledNode {
   readonly name: string;
   readonly samples: number;
 }
 
-/** The members that are judged. */
+/** The subscribers selected for evaluation. */
 export interface JudgedMembers {
-  /** The slot in which each node's knowledge is judged, or −1. Gateways that are one member have one slot. */
+  /** Each node's slot, or −1. Gateways that form one sink share a slot. */
   readonly slotOf: Int32Array;
-  /** How many slots there are. */
   readonly slots: number;
-  /** How many members there are, judged or not. */
+  /** All subscribers, evaluated or not. */
   readonly members: number;
 }
 
-/**
- * All members where that takes no more than `most` comparisons, else so many of them (one at least), drawn by the seed and
- * their names. Slots follow the order of the nodes.
- */
+/** Selects as many subscribers as `most` comparisons allow, at least one, drawn by seed and name. Slots are in node order. */
 export function judgedMembers(
   members: Int32Array,
   nodes: readonly SampledNode[],

@@ -1,51 +1,51 @@
-/** The result of judging an audience's beliefs. */
+/** The result of evaluating subscribers' estimates against the ground truth. */
 import type { AlarmFate } from "../alarm-fate.ts";
 import type { BeliefMetrics } from "../result.ts";
 
-/** A row of a piecewise constant course: the value holds until the next row of its node. */
+/** One step of a piecewise constant series; the value holds until the node's next row. */
 export interface CourseRow {
   readonly node: number;
   readonly atS: number;
-  /** NaN: there is none from here on. */
+  /** NaN: no value from here on. */
   readonly value: number;
 }
 
-/** A row of beliefs. */
+/** One step of an estimate. */
 export interface BeliefRow extends CourseRow {
-  /** When the sample was taken that the belief rests on. */
+  /** When the underlying sample was taken. */
   readonly takenS: number;
 }
 
-/** An event of a node's truth, and what became of it at the member shown. */
+/** A ground-truth event and its outcome at the sink or first subscriber. */
 export interface EventRow {
   readonly node: number;
   readonly startS: number;
   readonly endS: number;
   readonly isDetected: boolean;
-  /** From its begin to its detection, s; NaN where it was missed. */
+  /** Detection delay; NaN if missed. */
   readonly delayS: number;
 }
 
-/** Truth, beliefs and events of chosen nodes, for charts; rows by node, in time order. */
+/** Ground truth, estimates and events of selected nodes, for charts; by node, in time order. */
 export interface BeliefTrace {
   readonly truth: readonly CourseRow[];
   readonly beliefs: readonly BeliefRow[];
-  /** Empty where nothing says what an alarm is. */
+  /** Empty without an alarm rule. */
   readonly events: readonly EventRow[];
 }
 
-/** How well the audience knew the truth. */
+/** Accuracy of the subscribers' estimates. */
 export interface Judgement {
   readonly metrics: BeliefMetrics;
-  /** Per node, over the judged members; NaN where undefined. Sums are the metrics of the same names. */
+  /** Per node, summed over evaluated subscribers; NaN if undefined. Their totals are the metrics of the same names. */
   readonly events: Float64Array;
   readonly missedEvents: Float64Array;
   readonly falseAlarms: Float64Array;
-  /** What became of each alarm, where sensors play logs; see {@link ProtocolResult.alarms}. */
+  /** Outcome of each logged alarm; see {@link ProtocolResult.alarms}. */
   readonly alarms: readonly AlarmFate[] | undefined;
   /**
-   * What the member shown (the sink, or the audience's first) believed of these nodes, beside their truth.
-   * @param maximumEvents for each node: more are thinned out evenly, the same for every protocol
+   * The sink's or first subscriber's estimates of these nodes, with the ground truth.
+   * @param maximumEvents per node; more are thinned evenly, alike for every protocol
    */
   trace(nodes: readonly number[], maximumEvents: number): BeliefTrace;
 }

@@ -1,12 +1,12 @@
 /** What a member of the audience came to know of a node. */
 
-/** What one member came to know of one node, in the order in which it came to know it. */
+/** The updates that one subscriber received from one node, in arrival order. */
 export interface Knowledge {
   readonly length: number;
-  /** When the i-th news arrived, µs. */
+  /** Arrival time of the i-th update. */
   atUs(i: number): number;
-  /** When the sample that it tells of was taken, µs. */
+  /** When its sample was taken. */
   takenUs(i: number): number;
-  /** What the node's sensor is then believed to read; NaN: that cannot be told. */
+  /** The resulting estimate; NaN if the update carries no value. */
   value(i: number): number;
 }

@@ -1,4 +1,4 @@
-/** The limits of each node: its own, or those of the audience. */
+/** Resolves each node's tolerance and alarm rule from `audience` and `audience.perNode`. */
 
 import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -8,13 +8,13 @@ import type { AudienceSettings } from "../../scenario/resolved.ts";
 import { SetupError } from "../build/setup-error.ts";
 import type { AudienceRules, Limits } from "./case.ts";
 
-/** Nodes whose own limits are told in a sentence. */
+/** Maximum nodes listed with their limits. */
 const SHOWN = 5;
 
 /**
- * The rules of an audience, with the own limits of nodes.
- * @param originals by the name of a copy, the node that it copies: it has that one's limits
- * @throws SetupError where limits are given for what is no sensing node, or twice, or for texts
+ * Builds the rules, including per-node overrides.
+ * @param originals maps a copied node to its original, whose limits it inherits
+ * @throws SetupError for limits on a non-sensing node, duplicates, or limits on texts
  */
 export function rulesOf(
   audience: AudienceSettings,
@@ -37,7 +37,10 @@ export function rulesOf(
   return { tolerance, alarm, grace, perNode: nodes.map(limitsOf) };
 }
 
-/** For texts, and several quantities at once. @throws SetupError where limits of single readings are given */
+/**
+ * For texts and multi-quantity samples.
+ * @throws SetupError if limits on readings are given
+ */
 function rulesOfSymbols({ grace, ...limits }: AudienceSettings, sensors: readonly NodeSpec["sensor"][]): AudienceRules {
   const given = (["tolerance", "alarm", "perNode"] as const).find((limit) => limits[limit] !== undefined);
   if (given !== undefined)
@@ -48,7 +51,7 @@ function rulesOfSymbols({ grace, ...limits }: AudienceSettings, sensors: readonl
       "events are labelled in the log: name its column under sensor.event",
     );
   const isKnown = sensors.some((sensor) => sensor?.subjects !== undefined);
-  // Subjects are the same or not: there is nothing between.
+  // Subjects either match or do not.
   return { tolerance: isKnown ? 0 : undefined, alarm: undefined, grace, bySubject: true };
 }
 
@@ -56,18 +59,21 @@ function wrongNode(found: string, hint?: string): SetupError {
   return new SetupError(["audience", "perNode"], found, "each entry with the name of another sensing node", hint);
 }
 
-/** The rules by which beliefs about one node are judged. */
+/** The rules that apply to one node. */
 export function rulesFor(rules: AudienceRules, node: number): AudienceRules {
   const own = rules.perNode?.[node];
   return own === undefined ? rules : { ...own, grace: rules.grace };
 }
 
-/** Whether the rules say this of any node. */
+/** Whether any node has this limit. */
 export function isGiven(rules: AudienceRules, limit: keyof Limits): boolean {
   return rules[limit] !== undefined || rules.perNode?.some((own) => own?.[limit] !== undefined) === true;
 }
 
-/** Which nodes have limits of their own, in a sentence. @param unit of the sensors' values */
+/**
+ * Lists the nodes with their own limits.
+ * @param unit of the sensor values
+ */
 export function limitsSentences({ perNode = [] }: AudienceRules, nodes: readonly NodeSpec[], unit?: string): string[] {
   const own = nodes.flatMap(({ name }, node) => (perNode[node] === undefined ? [] : [{ name, ...perNode[node] }]));
   if (own.length === 0) return [];

@@ -5,20 +5,20 @@ import { type Events, lastBegun } from "./detection.ts";
 import { EventSearch } from "./events.ts";
 import { Truth } from "./truth.ts";
 
-/** An alarm where the log has it. */
+/** An alarm in log time. */
 export interface LogAlarm {
   /** µs since the log's time 0. */
   readonly startUs: number;
   readonly endUs: number;
 }
 
-/** Found once for each log and rule: worlds that follow one another have the same ones. */
+/** Cached per log and rule, since successive runs share them. */
 const found = new WeakMap<SensorSeries, Map<string, Events>>();
 
 /**
- * The alarm of the log that holds when one of its samples is taken.
- * @param ordinal of the sample, in the whole log
- * @returns `undefined` where the log has none there: a turn or a seam of parts made it
+ * The log's alarm at one of its samples.
+ * @param ordinal the sample's index in the whole log
+ * @returns `undefined` if there is none: the alarm came from a wrap-around or a seam between excerpts
  */
 export function alarmAt(log: LogPlace, ordinal: number, rule: AlarmRule | undefined): LogAlarm | undefined {
   const { startUs, endUs } = alarmsIn(log, rule);
@@ -46,7 +46,7 @@ function search(whole: SensorSeries, { periodUs }: LogPlace, rule: AlarmRule | u
   return events.events()!;
 }
 
-/** Rules speak of the run's time. */
+/** Rules are stated in simulated time. */
 function inLogTime(rule: AlarmRule | undefined, speedup: number): AlarmRule | undefined {
   if (rule?.rate === undefined) return rule;
   return { ...rule, rate: { ...rule.rate, within: rule.rate.within * speedup } };

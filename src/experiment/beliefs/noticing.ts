@@ -1,4 +1,4 @@
-/** Which events of a node a member of the audience noticed. */
+/** Determines which of a node's events a subscriber detected, how late, and how long its estimate stayed stale. */
 
 import { isSymbolic } from "../../../sim/base/symbols.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
@@ -11,20 +11,20 @@ import { detect, type Events, lastBegun } from "./detection.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { hear, isOfSubjects, knownSubjects } from "./subject-events.ts";
 
-/** What a member learnt of a node, and what it believed of it at any time. */
+/** A subscriber's updates from a node, and the resulting estimate over time. */
 export interface Known {
   readonly known: Knowledge;
   readonly beliefs: Knowledge;
 }
 
 /**
- * Called once for each event noticed.
- * @param delayUs from its begin
- * @param staleUs from its end until the member no longer believed in it; NaN: it has no end in the run
+ * Called once per detected event.
+ * @param delayUs from the event's start
+ * @param staleUs from its end until the estimate cleared; NaN if it outlasts the run
  */
 export type Found = (event: number, delayUs: number, staleUs: number) => void;
 
-/** What the member in a slot of the record knows of a node. */
+/** The view that the subscriber in a slot has of a node. */
 export function knownOf(record: BeliefRecord, subject: Case, slot: number, node: number): Known {
   const { sensor } = subject.nodes[node];
   const known = record.knowledge(slot, node);
@@ -33,9 +33,9 @@ export function knownOf(record: BeliefRecord, subject: Case, slot: number, node:
 }
 
 /**
- * Events of single readings are noticed by beliefs that enter alarm, and believed in until these leave it. All others are noticed by
- * a message about them, and believed in until anything is heard that was taken after their end.
- * @returns the number of false alarms after the warm-up; `undefined` where nothing says what an alarm is
+ * An event of single readings is detected when the estimate enters alarm, and cleared when it leaves. Other events are detected by a
+ * message about them, and cleared by any later sample.
+ * @returns the number of false alarms after the warm-up; `undefined` without an alarm rule
  */
 export function notice(
   events: Events | undefined,
@@ -62,8 +62,7 @@ export function notice(
 }
 
 /**
- * Where windows are labelled and nothing says which readings are alarms, all that can be told is whether a member heard anything of
- * them: a message with a sample from the window, whatever it says, no later than the grace after its end.
+ * For labelled windows without an alarm rule: an event counts as heard if any sample from it arrives within the grace period after its end.
  */
 export function hearAnything(
   events: Events,
@@ -81,28 +80,27 @@ export function hearAnything(
 }
 
 /**
- * From an event's end until the member no longer believes in it, the next event begins, or the run ends, µs. NaN: the event goes
- * on at the end of the run.
- * @param untilUs until when the member believes in it
+ * From an event's end until the estimate clears, the next event starts or the run ends. NaN if the event outlasts the run.
+ * @param untilUs when the estimate clears
  */
 function staleUs({ startUs, endUs }: Events, event: number, untilUs: number, durationUs: number): number {
   if (endUs[event] >= durationUs) return Number.NaN;
   return Math.max(0, Math.min(untilUs, startUs[event + 1] ?? durationUs, durationUs) - endUs[event]);
 }
 
-/** Until when a belief that is in alarm at an instant stays so, µs; the instant itself where it is not in alarm. */
+/** The end of the alarm active at `atUs`, or `atUs` if there is none. */
 function alarmedUntilUs(belief: AlarmRuns, atUs: number): number {
   const run = lastBegun(belief.startUs.values(), atUs);
   return run < 0 ? atUs : Math.max(atUs, belief.endUs.at(run));
 }
 
-/** When a member first heard of anything that its node took at an instant or later, µs; `Infinity`: never. */
+/** First arrival of a sample taken at or after `takenUs`; `Infinity` if none. */
 function heardSinceUs(known: Knowledge, takenUs: number): number {
   const first = newsBefore(known, takenUs);
   return first < known.length ? known.atUs(first) : Number.POSITIVE_INFINITY;
 }
 
-/** How many of the news tell of samples that were taken before an instant. */
+/** The number of updates whose samples were taken before `takenUs`. */
 function newsBefore(known: Knowledge, takenUs: number): number {
   return firstWhere(-1, known.length, (at) => known.takenUs(at) >= takenUs);
 }

@@ -1,27 +1,27 @@
-/** Walks along the truth of one node and one member's belief about it, and adds up how far they are apart. */
+/** Integrates the error, age of information (AoI) and age of incorrect information (AoII) of one subscriber's estimate of one node. */
 
 import { Column } from "../metrics/column.ts";
 import type { Knowledge } from "./knowledge.ts";
 import { TimeDistribution } from "./time-distribution.ts";
 
-/** What all pairs of a run add up to. Times in µs, values in the sensor's unit. */
+/** Totals over all pairs of a run. Times in µs, values in the sensor's unit. */
 export class Deviation {
   readonly aoiUs = new TimeDistribution();
   readonly aoiiUs = new TimeDistribution();
-  /** Time in which there was a truth; of it, the time in which the member believed something. */
+  /** Time with a ground truth, and the part of it with an estimate. */
   judgedUs = 0;
   knownUs = 0;
-  /** ∫ (belief − truth)² dt over the latter. */
+  /** ∫ (estimate − truth)² dt over the latter. */
   squareUs = 0;
-  /** Times at which a belief went out of tolerance. */
+  /** How often an estimate left the tolerance. */
   changes = 0;
-  /** Of these, how long it took for news to put it right, in s; the others ended without news, or not at all. */
+  /** Time until an update corrected each; the others ended without an update or not at all. */
   readonly followedUs = new Column(8);
 }
 
 /**
- * Both courses are piecewise constant. What happens at one instant, in both, is taken together: news that arrives as the
- * truth changes leaves the belief right throughout. Where there is no truth nothing is judged: the error restarts after it.
+ * Both series are piecewise constant. Simultaneous changes apply together, so an update that arrives as the truth changes causes no error.
+ * Gaps in the truth are skipped, and the error restarts after them.
  */
 export class PairWalk {
   readonly #known: Knowledge;
@@ -32,19 +32,19 @@ export class PairWalk {
   #nowUs: number;
   #truth = Number.NaN;
   #belief = Number.NaN;
-  /** When the newest sample known was taken. Before the first news, when the first sample was: it is as old as ignorance. */
+  /** Sampling time of the newest update; before the first update, that of the node's first sample. */
   #takenUs: number;
-  /** From when on the age has been growing by itself. */
+  /** Start of the current AoI ramp. */
   #agingUs: number;
-  /** Since when the belief has been wrong, or NaN. */
+  /** Since when the estimate has been wrong, or NaN. */
   #wrongUs = Number.NaN;
-  /** Whether it went wrong as a belief, rather than by being unknown. */
+  /** Whether an existing estimate went wrong, as opposed to there being none. */
   #isChange = false;
 
   /**
-   * @param startUs when the first sample is taken
+   * @param startUs time of the first sample
    * @param tolerance in the sensor's unit
-   * @param warmupUs time before this instant is not booked
+   * @param warmupUs earlier time is not counted
    */
   constructor(known: Knowledge, startUs: number, tolerance: number | undefined, sum: Deviation, warmupUs = 0) {
     this.#warmupUs = warmupUs;
@@ -56,13 +56,12 @@ export class PairWalk {
     this.#agingUs = startUs;
   }
 
-  /** The truth is `value` from `atUs` on. */
+  /** Sets the ground truth from `atUs` on. */
   truth(atUs: number, value: number): void {
     this.#learnBefore(atUs);
     this.#happens(atUs, value);
   }
 
-  /** The run ends. */
   end(atUs: number): void {
     this.#learnBefore(atUs);
     this.#pass(atUs);
@@ -76,7 +75,7 @@ export class PairWalk {
       this.#happens(this.#known.atUs(this.#next), this.#truth);
   }
 
-  /** At this instant the truth is `truth` from now on, and all news of the instant arrives. */
+  /** Applies the new truth and all updates at this instant. */
   #happens(atUs: number, truth: number): void {
     this.#pass(atUs);
     const isNews = this.#next < this.#known.length && this.#known.atUs(this.#next) <= atUs;
@@ -89,7 +88,7 @@ export class PairWalk {
     if (this.#tolerance !== undefined) this.#compare(atUs, this.#tolerance, isNews);
   }
 
-  /** Books the time since the last instant. */
+  /** Accumulates the time since the last instant. */
   #pass(atUs: number): void {
     const lastedUs = Math.max(0, atUs - Math.max(this.#nowUs, this.#warmupUs));
     this.#nowUs = atUs;
@@ -102,14 +101,14 @@ export class PairWalk {
     this.#sum.squareUs += off * off * lastedUs;
   }
 
-  /** Books the age of what is known, which has been growing since it changed last. */
+  /** Closes the current AoI ramp. */
   #age(atUs: number): void {
     const fromUs = Math.max(this.#agingUs, this.#warmupUs);
     if (!Number.isNaN(this.#truth)) this.#sum.aoiUs.addRamp(fromUs - this.#takenUs, atUs - this.#takenUs);
     this.#agingUs = atUs;
   }
 
-  /** Books the age of a belief that has been wrong until now. */
+  /** Closes the current AoII ramp. */
   #bookWrong(atUs: number): void {
     this.#sum.aoiiUs.addRamp(Math.max(0, this.#warmupUs - this.#wrongUs), atUs - this.#wrongUs);
   }

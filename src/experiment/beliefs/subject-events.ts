@@ -1,4 +1,4 @@
-/** Events that texts, or several quantities at once, tell of, and who heard of them. */
+/** Events in texts and multi-quantity samples, defined by their subject, and their detection. */
 import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 import { Column } from "../metrics/column.ts";
 import { type Events, lastBegun } from "./detection.ts";
@@ -6,7 +6,7 @@ import type { Knowledge } from "./knowledge.ts";
 
 /** Events of one node's messages. */
 export interface SubjectEvents extends Events {
-  /** What each is about: see {@link Subjects}. */
+  /** Each event's subject: see {@link Subjects}. */
   readonly subjects: Float64Array;
 }
 
@@ -19,14 +19,11 @@ interface Told {
   readonly first: number;
   readonly end: number;
   readonly endUs: number;
-  /** The nominal interval between samples, µs. */
+  /** The nominal sampling period. */
   readonly periodUs: number;
 }
 
-/**
- * Samples in a row about one subject are one event. It lasts until the sample after the last of them, or for a period after the
- * last where that is sooner.
- */
+/** Consecutive samples on one subject form an event. It ends at the next sample, or one period after its last if that is sooner. */
 export function subjectEvents(sensor: SensorSeries, subjects: Subjects, told: Told): SubjectEvents {
   const { first, end, endUs, periodUs } = told;
   const [starts, ends, about] = [new Column(8), new Column(8), new Column(8)];
@@ -45,10 +42,10 @@ export function subjectEvents(sensor: SensorSeries, subjects: Subjects, told: To
 }
 
 /**
- * A member hears of an event by a message with a sample of it, in whatever words, no later than the grace after its end. Taking a
- * text for one about something else is a false alarm.
- * @param heard is told of each event heard of, once, with its delay
- * @param warmupUs false alarms before this instant are not counted
+ * Any sample of an event that arrives within the grace period after its end detects it, whatever its wording. A text taken for another
+ * subject is a false alarm.
+ * @param heard called once per detected event
+ * @param warmupUs earlier false alarms are not counted
  * @returns the number of false alarms
  */
 export function hear(
@@ -78,7 +75,7 @@ export function hear(
   return falseAlarms;
 }
 
-/** What is known of a node as what its samples are about; NaN where a text was taken for one about something else. */
+/** Maps updates to their subjects; NaN if a text was taken for another subject. */
 export function knownSubjects(known: Knowledge, sensor: SensorSeries): Knowledge {
   const { subjects } = sensor;
   return {

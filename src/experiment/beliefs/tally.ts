@@ -1,4 +1,4 @@
-/** Sums findings over all pairs of a node and a member, for the metrics. */
+/** Accumulates evaluation results over all node–subscriber pairs, for the metrics. */
 import { Column } from "../metrics/column.ts";
 import type { AudienceRules } from "./case.ts";
 import { Notices } from "./death-notice.ts";
@@ -7,26 +7,26 @@ import { Deviation } from "./pair-walk.ts";
 
 export class Tally {
   private readonly rules: AudienceRules;
-  /** Whether events can only be heard of, not recognised: nothing says what an alarm is. */
+  /** True without an alarm rule: events can then only be heard, not detected. */
   readonly isOnlyHeard: boolean;
   readonly deviation = new Deviation();
   readonly notices: Notices;
   readonly detectionsUs = new Column(8);
-  /** For how long members believed in the events that they had detected, once these were over. */
+  /** How long estimates stayed in alarm after detected events ended. */
   readonly staleUs = new Column(8);
-  /** Per node, over the members; NaN where nothing says what an event is. */
+  /** Per node, summed over subscribers; NaN if events are undefined. */
   readonly events: Float64Array;
   readonly detected: Float64Array;
-  /** Where nothing tells what was detected: events of which any sample was heard. */
+  /** Without an alarm rule: events of which any sample arrived. */
   heard = 0;
-  /** Events that any member should learn of, each once. */
+  /** Ground-truth events, each counted once. */
   trueEvents = 0;
   /** Alarms outside every event. */
   readonly raised: Float64Array;
-  /** Whether news came, and whether any of it could be told as a value. */
+  /** Whether any update arrived, and whether any carried a value. */
   hasNews = false;
   hasValues = false;
-  /** The least and the largest true value. */
+  /** Range of the ground truth. */
   low = Number.POSITIVE_INFINITY;
   high = Number.NEGATIVE_INFINITY;
 
@@ -39,13 +39,15 @@ export class Tally {
     this.raised = new Float64Array(nodes);
   }
 
-  /** A true value. */
   saw(value: number): void {
     if (value < this.low) this.low = value;
     if (value > this.high) this.high = value;
   }
 
-  /** A member detected an event; or heard anything of it, where that is all that can be told. @param staleUs NaN: see `Found` */
+  /**
+   * Counts an event as detected or, without an alarm rule, as heard.
+   * @param staleUs NaN if the event outlasts the run
+   */
   found(node: number, delayUs: number, staleUs: number): void {
     if (this.isOnlyHeard) {
       this.heard++;
@@ -56,24 +58,24 @@ export class Tally {
     if (!Number.isNaN(staleUs)) this.staleUs.push(staleUs);
   }
 
-  /** Whether beliefs can be compared with the truth: not where every message left open what the sensor reads. */
+  /** False if updates arrived but none carried a value. */
   get isReadable(): boolean {
     return this.hasValues || !this.hasNews;
   }
 
-  /** Whether beliefs are held against a tolerance. */
+  /** Whether estimates are compared with a tolerance. */
   get isCompared(): boolean {
     return isGiven(this.rules, "tolerance") && this.isReadable && this.deviation.judgedUs > 0;
   }
 
-  /** Per node, over the members; NaN where that is undefined. */
+  /** Per node, summed over subscribers; NaN if undefined. */
   get missedEvents(): Float64Array {
     const isDefined = (node: number) =>
       this.isReadable && (this.rules.bySubject === true || rulesFor(this.rules, node).alarm !== undefined);
     return this.events.map((events, node) => (isDefined(node) ? events - this.detected[node] : Number.NaN));
   }
 
-  /** Per node, alarms outside every event; NaN where that is undefined. */
+  /** Per node, alarms outside every event; NaN if undefined. */
   get falseAlarms(): Float64Array {
     const { missedEvents } = this;
     return this.raised.map((count, node) => (Number.isNaN(missedEvents[node]) ? Number.NaN : count));

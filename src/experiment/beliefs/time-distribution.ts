@@ -2,25 +2,24 @@
 import { Column } from "../metrics/column.ts";
 import type { TimeQuantiles } from "../metrics/quantities.ts";
 
-/** Stretches of time in which the quantity is zero, or grows as time does. Exact: nothing is sampled. */
+/** Exact time-weighted distribution of a sawtooth quantity such as AoI, from its zero stretches and unit-slope ramps. */
 export class TimeDistribution {
   readonly #low = new Column();
   readonly #high = new Column();
   #zero = 0;
 
-  /** For this long the quantity was zero. */
   addZero(length: number): void {
     this.#zero += length;
   }
 
-  /** The quantity grew from `low` to `high`, which took high − low. */
+  /** Adds a ramp from `low` to `high`, lasting high − low. */
   addRamp(low: number, high: number): void {
     if (high <= low) return;
     this.#low.push(low);
     this.#high.push(high);
   }
 
-  /** Divided by `unit`; `null` where no time passed. The quantile p is the least value that is not exceeded for a share p of the time. */
+  /** Statistics divided by `unit`; `null` if no time passed. Quantile p is the smallest value not exceeded for a fraction p of the time. */
   quantiles(unit: number): TimeQuantiles | null {
     const low = Float64Array.from(this.#low.values()).sort();
     const high = Float64Array.from(this.#high.values()).sort();

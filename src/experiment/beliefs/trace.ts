@@ -1,4 +1,4 @@
-/** What one member believed of chosen nodes, beside the truth: for charts. */
+/** Chart data: one subscriber's estimates of selected nodes, with the ground truth. */
 
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { BeliefRecord } from "./belief-record.ts";
@@ -12,8 +12,9 @@ import { type Known, knownOf, notice } from "./noticing.ts";
 import { Truth } from "./truth.ts";
 
 /**
- * @param slot whose beliefs are shown
- * @param maximumEvents for each node
+ * Builds the rows.
+ * @param slot the subscriber shown
+ * @param maximumEvents per node
  */
 export function traceOf(
   record: BeliefRecord,
@@ -28,7 +29,7 @@ export function traceOf(
   for (const node of nodes) {
     const isOther = slot < record.judged.slots && record.judged.slotOf[node] !== slot;
     const known = isOther ? knownOf(record, subject, slot, node) : undefined;
-    // What a message is about has a number, which is no reading to be drawn.
+    // Subject numbers are not readings and are not plotted.
     const isOfSubjects = subject.rules.bySubject === true;
     const found = truthOf(subject, node, isOfSubjects ? [] : truth);
     if (known === undefined) continue;
@@ -38,13 +39,16 @@ export function traceOf(
   return { truth, beliefs, events };
 }
 
-/** All rows, or evenly spread ones where there are more than so many: the same ones for every protocol. */
+/** Keeps at most `most` evenly spaced rows, the same for every protocol. */
 function spread<Row>(rows: readonly Row[], most: number): readonly Row[] {
   const step = Math.ceil(rows.length / most);
   return step <= 1 ? rows : rows.filter((_, i) => i % step === 0);
 }
 
-/** Appends what a node measured, a row where it changes. @returns its events */
+/**
+ * Appends a row for each change of the ground truth.
+ * @returns the node's events
+ */
 function truthOf({ nodes, durationUs, samplePeriodUs, rules }: Case, node: number, rows: CourseRow[]) {
   const truth = new Truth(nodes[node], durationUs, samplePeriodUs);
   const search = new EventSearch(truth, rulesFor(rules, node).alarm);
@@ -57,7 +61,7 @@ function truthOf({ nodes, durationUs, samplePeriodUs, rules }: Case, node: numbe
   return search.events();
 }
 
-/** Appends what was believed of a node, a row where it changes. */
+/** Appends a row for each change of the estimate. */
 function believe(node: number, known: Knowledge, rows: BeliefRow[]): void {
   let last: number | undefined;
   for (let i = 0; i < known.length; i++) {

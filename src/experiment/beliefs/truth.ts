@@ -1,4 +1,4 @@
-/** The true reading of a sensor at any time: the truth that beliefs are judged by, the same for every protocol. */
+/** Ground truth: a sensor's true reading over time and the events in it, the same for every protocol. */
 import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
 import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 import { isSymbolic } from "../../../sim/base/symbols.ts";
@@ -11,26 +11,25 @@ const BLOCK = 4096;
 
 type Sensing = Pick<NodeSpec, "sensor" | "bootUs">;
 
-/** Is told that the truth is `value` from `atUs` on; NaN: the sensor is absent. */
+/** Receives the true value from `atUs` on; NaN in a data gap. */
 export type TruthStep = (atUs: number, value: number) => void;
 
 /**
- * The truth of one node: each sample's value, from the first one after its boot on, until the next. It goes on to the end of
- * the run whether or not the node lives: a machine does not stop where its sensor's battery is empty. Where the next sample
- * is more than three periods away, there is no truth from one period after the sample to the next.
+ * One node's ground truth: each sample's value holds until the next, from the first after boot. It continues after the node dies, as the
+ * monitored machine does. If samples are over three periods apart, it is undefined from one period after the first until the next.
  */
 export class Truth {
-  /** When the first sample is taken, µs; the end of the run where there is none. */
+  /** Time of the first sample; the end of the run if there is none. */
   readonly startUs: number;
   readonly endUs: number;
   readonly samples: number;
-  /** Whether the truth is what samples are about: that can be told apart, and is no measure. */
+  /** Whether values are subject numbers, which are categorical. */
   readonly isOfSubjects: boolean;
   readonly #node: Sensing;
   readonly #first: number;
   readonly #periodUs: number;
 
-  /** @param periodUs the nominal interval between samples */
+  /** @param periodUs the nominal sampling period */
   constructor(node: Sensing, durationUs: number, periodUs: number) {
     const { sensor, bootUs } = node;
     this.#node = node;
@@ -43,8 +42,8 @@ export class Truth {
   }
 
   /**
-   * The labelled windows, from the boot on, as far as samples tell them: one in which no sample is taken is left out, and
-   * those between which no sample is taken are one. `undefined` where nothing is labelled.
+   * The labelled windows after boot. Windows without a sample are dropped, and those with no sample between them are merged. `undefined`
+   * without labels.
    */
   windows(): Events | undefined {
     const { sensor, bootUs } = this.#node;
@@ -72,7 +71,7 @@ export class Truth {
     return subjectEvents(sensor, subjects, { first: this.#first, end, endUs: this.endUs, periodUs: this.#periodUs });
   }
 
-  /** Tells every step in time order, read in blocks; of texts and several quantities, what they are about. */
+  /** Calls back for every step in time order; for texts and multi-quantity samples, with their subject. */
   eachStep(tell: TruthStep): void {
     const { sensor } = this.#node;
     const end = this.#first + this.samples;
@@ -93,7 +92,7 @@ export class Truth {
     this.#tellAbsence(lastUs, this.endUs, tell);
   }
 
-  /** Who writes no text is not absent. */
+  /** A pause between texts is not a data gap. */
   #tellAbsence(lastUs: number, nextUs: number, tell: TruthStep): void {
     if (this.#node.sensor?.texts !== undefined) return;
     if (nextUs - lastUs > ABSENT_PERIODS * this.#periodUs) tell(lastUs + this.#periodUs, Number.NaN);

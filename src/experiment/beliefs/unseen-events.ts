@@ -6,22 +6,18 @@ import { detect } from "./detection.ts";
 import { isGiven, rulesFor } from "./limits.ts";
 import { Truth } from "./truth.ts";
 
-/** Samples looked at, at most, so that large worlds are built as fast: the first nodes stand for the others. Own choice. */
+/** Sample budget that keeps large networks fast to build; the first nodes represent the rest. Our choice. */
 const SAMPLES_MAX = 200_000;
-/** Share of unseen events from which the reader must know. Own choice: verdicts exclude who misses 2 % more than others. */
+/** Our choice: comparisons exclude a protocol that misses 2 % more than others. */
 const WORTH_A_WARNING = 0.02;
 
-/** The world, as far as its events depend on it. */
 interface EventfulWorld {
   readonly nodes: readonly NodeSpec[];
   readonly durationUs: number;
   readonly samplePeriodUs: number;
 }
 
-/**
- * A warning where someone who sees every reading at once would still miss more than 2 % of the labelled events: no
- * protocol can then do better.
- */
+/** Warns if even an ideal subscriber would miss over 2 % of the labelled events, because their readings never reach the alarm. */
 export function unseenEventsWarnings(rules: AudienceRules, world: EventfulWorld, most = SAMPLES_MAX): string[] {
   if (!isGiven(rules, "alarm")) return [];
   const { events, seen } = eventsSeen(rules, world, most);
@@ -43,7 +39,7 @@ function eventsSeen(rules: AudienceRules, { nodes, durationUs, samplePeriodUs }:
     left -= truth.samples;
     if (left < 0) break;
     const alarms = new BeliefAlarms(alarm);
-    // Who sees every reading believes the last one while the sensor is absent.
+    // The ideal subscriber holds the last reading through a data gap.
     truth.eachStep((atUs, value) => Number.isNaN(value) || alarms.step(atUs, value));
     const windows = truth.windows()!;
     events += windows.startUs.length;

@@ -1,4 +1,4 @@
-/** From a run and the catalogues to what thinking costs and saves. */
+/** Break-even analysis: the energy of encoding and comparing a sample against that of sending it. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import { radioCatalogue } from "../../../sim/radio/catalogue.ts";
 import { radioNamed } from "../../../sim/radio/media.ts";
@@ -14,12 +14,13 @@ import { measuredPrices, pricedProtocols, simulatedPrice } from "./messages.ts";
 import { processorsBeside } from "./processors.ts";
 import type { BreakEven, MessagePrice } from "./study.ts";
 
-/** Beside the scenario's own time between samples: a second, a minute, an hour. */
+/** Sampling periods tried besides the scenario's own. */
 const EVERY_S = [1, 60, 3600];
 
 /**
+ * Computes the analysis.
  * @param result a run of the priced protocols with these settings
- * @param batch so many samples are decided at once
+ * @param batch samples decided at once
  */
 export function breakEvenOf(result: RunResult, settings: Settings, batch = 1): BreakEven {
   const board = boardOf(settings.nodes);
@@ -48,18 +49,17 @@ export function breakEvenOf(result: RunResult, settings: Settings, batch = 1): B
   };
 }
 
-/** The mean time between a node's samples, s, to two digits. */
+/** The mean sampling period, to two digits. */
 function ownEveryS({ durationS, warmupS = 0, nodes, protocols }: RunResult): number {
   const { samples } = Object.values(protocols)[0]!.metrics;
   return Number((((durationS - warmupS) * nodes) / samples).toPrecision(2));
 }
 
-/** What people call the scenario's radio. */
 function radioOf({ radio }: Settings): string {
   return radioNamed(radio.kind)?.nameOf(radio) ?? "links";
 }
 
-/** Samples are so far apart that the law lets each be sent. */
+/** The sampling period is long enough for duty-cycle limits. */
 const deviceOf = ({ title, board }: PricedDevice) => `
 title: ${title}
 seed: any
@@ -70,7 +70,7 @@ sensor: { kind: vibration, every: 5 min }
 audience: sink
 `;
 
-/** What a message costs by radios that the scenario does not have: simulated with a single device each. */
+/** Message costs of the reference radios, each simulated with a single device. */
 function otherPrices(): readonly MessagePrice[] {
   return Object.entries<RadioModel>(radioCatalogue).flatMap(([kind, { priced }]) => {
     if (priced === undefined) return [];

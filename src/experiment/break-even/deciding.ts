@@ -4,10 +4,10 @@ import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Work } from "../../../sim/host.ts";
 
 /**
- * What one sample costs, J: its share of a call of the processor, and sleep until the next sample. Where samples come faster than the
- * processor wakes up, it stays awake, at the current that it computes with, since few publish what it draws while it waits.
- * @param batch so many samples are decided in one call, all but the last one late
- * @returns `undefined` where it cannot keep up even so
+ * Energy per sample: its share of one processor call, plus sleep until the next. If samples come faster than the processor can wake, it
+ * stays awake at its active current, since idle currents are rarely published.
+ * @param batch samples per call, all but the last decided late
+ * @returns `undefined` if it still cannot keep up
  */
 export function decidingJ(
   work: Work,

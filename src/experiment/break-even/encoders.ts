@@ -1,4 +1,4 @@
-/** The encoders that are compared, each with the work that its kernel counts for one sample. */
+/** The encoders in the break-even analysis, each with its counted work per sample. */
 import { dotProduct } from "../../../models/encoder/kernels/comparison.ts";
 import { Tally } from "../../../models/encoder/kernels/tally.ts";
 import { multiply, TernaryMatrix } from "../../../models/encoder/kernels/ternary-matrix.ts";
@@ -8,17 +8,17 @@ import { MINI_LM, transformerWork } from "../../../models/encoder/text/transform
 import { bits32, keyOf } from "../../../sim/base/chance.ts";
 import type { Work } from "../../../sim/host.ts";
 
-/** A message of a machine, for the encoders of texts. */
+/** A machine's message, as input for text encoders. */
 export const EXAMPLE_TEXT = "Bearing 3 is running hot, vibration is rising";
-/** Word pieces of that text with a mark at either end, as BERT's vocabulary cuts it. */
+/** BERT word pieces of that text, including start and end marks. */
 const TOKENS = 12;
 const DIMENSIONS = 384;
-/** Numbers of a spectrum. */
+/** Bins of a spectrum. */
 const SPECTRUM = 128;
 
 /**
- * The Universal Sentence Encoder lite on {@link EXAMPLE_TEXT}, as counted in TensorFlow.js, which not everybody has installed; a test
- * counts again. Its matrices have 4,927,402 weights of four bytes each.
+ * Universal Sentence Encoder lite on {@link EXAMPLE_TEXT}, counted in TensorFlow.js, which is optional; a test recounts it. Its matrices
+ * have 4,927,402 four-byte weights.
  */
 export const SENTENCE_ENCODER: Work = {
   operations: 112_989_651,
@@ -65,7 +65,7 @@ export function countedEncoders(): readonly CountedEncoder[] {
   ];
 }
 
-/** Runs a projection with a third of each weight, and counts. */
+/** Counts the work of a projection with equally likely ternary weights. */
 function projectionWork(draw: (at: number) => number): Work {
   const weights = Int8Array.from({ length: DIMENSIONS * SPECTRUM }, (_, at) => ((draw(at) >>> 0) % 3) - 1);
   const matrix = new TernaryMatrix(weights, DIMENSIONS, SPECTRUM);
@@ -74,7 +74,7 @@ function projectionWork(draw: (at: number) => number): Work {
   return compared({ ...tally.work, modelBytes: matrix.bytes }, DIMENSIONS);
 }
 
-/** With the comparison of the new vector with the last one that was sent, one byte a component. */
+/** Adds the comparison with the last vector sent, at one byte per component. */
 function compared(work: Work, dimensions: number): Work {
   const tally = new Tally();
   dotProduct(new Int8Array(dimensions), new Int8Array(dimensions), tally);

@@ -1,14 +1,14 @@
-/** What a message costs: simulated in the scenario, and measured by others for radios that are not modelled. */
+/** Energy per message: simulated in the scenario, or measured by others for radios that are not modelled. */
 import { radioNamed } from "../../../sim/radio/media.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { RunResult } from "../result.ts";
 import type { MessagePrice } from "./study.ts";
 
-/** No reading changes by that much, so that only the first is sent. */
+/** A deadband so wide that only the first reading is sent. */
 const NEVER = 1e12;
 
-/** Forms of a message: the protocol that sends each sample, the one that can keep samples to itself, and their name. */
+/** Message formats: the protocol that sends every sample, its suppressing variant, and a label. */
 const FORMS = {
   number: { all: "send-all", kept: "deadband", words: "a plain number" },
   mqtt: { all: "mqtt", kept: "mqtt-deadband", words: "MQTT" },
@@ -18,8 +18,8 @@ type Form = keyof typeof FORMS;
 const keptOf = (form: Form): string => `${form}-kept`;
 
 /**
- * Each form of a message that this world carries, once for every sample and once for hardly any: the difference is what messages cost.
- * Of texts, those that repeat the last one can be kept.
+ * Two protocols per applicable format, one sending every sample and one almost none; their difference gives the message cost. For texts,
+ * only repeats can be suppressed.
  */
 export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes" | "sensor" | "radio">): FreeSettings {
   const isText = sensor.kind === "text";
@@ -39,15 +39,15 @@ export function pricedProtocols({ nodes, sensor, radio }: Pick<Settings, "nodes"
   );
 }
 
-/** How many more messages a run of these has sent than nodes that are silent: their price is told by the difference. */
+/** The number of messages that the cost estimate is based on. */
 export function pricedMessages({ protocols }: RunResult): number {
   const sent = (name: string) => protocols[name]?.metrics.transmissions ?? 0;
   return Math.max(...(Object.keys(FORMS) as Form[]).map((form) => sent(form) - sent(keptOf(form))));
 }
 
 /**
- * What a message costs in a run of these, hops, acknowledgements and all who hear it included.
- * @returns `undefined` where messages take no energy, as over links without a radio
+ * Energy per message, including hops, ACKs and overhearing.
+ * @returns `undefined` if messages take no energy, as on links without a radio
  */
 export function simulatedPrice({ protocols, scenario }: RunResult, radio: string): MessagePrice | undefined {
   const priced = (Object.keys(FORMS) as Form[]).flatMap((form) => {
@@ -72,7 +72,7 @@ const MICROPYTHON =
 const MEASURED_AT_V = 5;
 const START_C = 3.32e-3;
 
-/** What is left of the measured charges where the node is awake already, since it has just thought. */
+/** Measured costs, less the start-up charge: the node is already awake from encoding. */
 export const measuredPrices: readonly MessagePrice[] = [
   { name: "ESP-NOW", chargesC: [7.68e-3, 15.4e-3], between: "heard at once, and not heard" },
   { name: "Wi-Fi", chargesC: [108.6e-3, 341.3e-3], between: "MQTT with a fixed address, and HTTP with DHCP" },

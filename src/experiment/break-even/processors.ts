@@ -1,4 +1,4 @@
-/** Every processor that a node can encode with, with its default figures. */
+/** The processors that a node can encode with, and their energy per decision. */
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { PowerScope } from "../../../models/accelerator/machine.ts";
 import { type Processor, processorOf } from "../../../models/accelerator/processor.ts";
@@ -15,7 +15,7 @@ export interface NamedProcessor {
 
 type AcceleratorSettings = Settings["nodes"]["accelerator"];
 
-/** The accelerators beside this board, and its own processor as `cpu`: the scenario's as it is set there, others with their defaults. */
+/** The board's CPU (`cpu`) and all accelerators: the scenario's as configured, others with defaults. */
 export function processorsBeside(board: Board, own: AcceleratorSettings): readonly NamedProcessor[] {
   return Object.entries(acceleratorCatalogue).map(([name, { scope, source }]) => ({
     name,
@@ -26,11 +26,11 @@ export function processorsBeside(board: Board, own: AcceleratorSettings): readon
 }
 
 function processorWith(settings: AcceleratorSettings, board: Board): Processor {
-  // The settings were decoded by this kind's own description.
+  // The settings were decoded with this kind's description.
   return acceleratorCatalogue[settings.kind].build(settings as never, { board }) ?? processorOf(board);
 }
 
-/** What a scenario gets that names the accelerator and nothing else. */
+/** An accelerator's default settings. */
 function defaultsOf(kind: string): AcceleratorSettings {
   const text = `{ title: Defaults, seed: any, duration: 1 s, nodes: { count: 1, accelerator: ${kind} }, topology: line, sensor: { kind: vibration }, protocols: { send-all: } }`;
   return builtInScenario(text).settings.nodes.accelerator;

@@ -1,28 +1,26 @@
-/** What thinking before speaking costs and saves, as plain data: what a page, a table and programs are given. */
+/** Result of the break-even analysis, as plain data for pages, tables and programs. */
 import type { PowerScope } from "../../../models/accelerator/machine.ts";
 
-/** The price of a message, and where it comes from. */
+/** The energy cost of a message, with its source. */
 export interface MessagePrice {
   readonly name: string;
-  /** What one message more takes from the batteries of all nodes, J: at least and at most. */
+  /** Marginal energy of one message over all nodes: minimum and maximum. */
   readonly energyJ: readonly [least: number, most: number];
   readonly source: string;
-  /** Simulated in the scenario itself, simulated in another world, or measured by others. */
+  /** Simulated in this scenario, simulated in a reference scenario, or measured by others. */
   readonly from: "scenario" | "simulated" | "measured";
 }
 
-/** Deciding about one sample, on one processor. */
+/** The cost of deciding on one sample with one processor. */
 export interface Decision {
   readonly processor: string;
   readonly power: PowerScope;
   readonly isHypothetical: boolean;
-  /**
-   * By how often a sample is taken, J a sample: an entry for each of {@link BreakEven.everyS}; `null` where the processor cannot keep up.
-   */
+  /** Energy per sample for each of {@link BreakEven.everyS}; `null` if the processor cannot keep up. */
   readonly energyJ: readonly (number | null)[];
 }
 
-/** An encoder, with what it asks of a processor for each sample. */
+/** An encoder with its work per sample. */
 export interface ThinkingEncoder {
   readonly name: string;
   readonly about: string;
@@ -34,13 +32,13 @@ export interface ThinkingEncoder {
 
 export interface BreakEven {
   readonly scenario: string;
-  /** Of the scenario's nodes: `cpu` among the processors is its own. */
+  /** The scenario's board, whose processor is `cpu`. */
   readonly board: string;
-  /** What the scenario's nodes encode with, by its name among the decisions. */
+  /** The scenario's processor, as named in the decisions. */
   readonly processor: string;
-  /** So many samples are decided at once: all but the last one late. */
+  /** Samples decided at once, all but the last late. */
   readonly batch: number;
-  /** Times between samples for which deciding was computed, s: first the scenario's own. */
+  /** Sampling periods evaluated, the scenario's first. */
   readonly everyS: readonly number[];
   readonly messages: readonly MessagePrice[];
   readonly encoders: readonly ThinkingEncoder[];

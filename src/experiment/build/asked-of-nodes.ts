@@ -1,4 +1,4 @@
-/** What the audience asks of nodes, as protocols are told it: how often to speak, and what must not wait. */
+/** The requirements passed to protocols: reporting intervals, and the alarms that must not wait. */
 
 import type { ProtocolContext } from "../../../sim/protocol/mesh/protocol-model.ts";
 import type { AlarmLimits } from "../../../sim/protocol/mesh/report-pace.ts";

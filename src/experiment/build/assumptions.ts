@@ -1,4 +1,4 @@
-/** The rules that decide the outcome, said in sentences with every result. */
+/** The modelling assumptions listed with every result. */
 
 import type { Processor } from "../../../models/accelerator/processor.ts";
 import { DTLS, LINK_SECURITY_BYTES, type Security, TLS } from "../../../models/security/security.ts";
@@ -10,8 +10,8 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { RunResult } from "../result.ts";
 
 /**
- * What holds in this world for every protocol alike.
- * @param protocols those that are compared: how packets travel matters to those that leave it to the network
+ * The assumptions that affect all protocols.
+ * @param protocols those compared; network-layer assumptions are listed only if one uses that layer
  */
 export function assumptionsOf(
   { medium, nodes, tieShuffle, security, routing }: WorldSpec,
@@ -87,7 +87,7 @@ function aboutAccelerator(accelerator: Processor | undefined): string[] {
 const NOT_COUNTED =
   "The current of sensors, regulators, displays and other parts is not counted (nodes.draws); it would shorten every lifetime.";
 
-/** Sentences about the parts of battery-powered nodes; none where there are no such nodes. */
+/** Describes the energy share of sensors and other parts; empty without battery-powered nodes. */
 export function aboutParts({ nodes }: Pick<WorldSpec, "nodes">, protocols: RunResult["protocols"]): readonly string[] {
   const powered = nodes.filter(({ battery }) => battery !== undefined);
   if (powered.length === 0) return [];
@@ -99,7 +99,7 @@ export function aboutParts({ nodes }: Pick<WorldSpec, "nodes">, protocols: RunRe
   shares.sort((a, b) => a.share - b.share);
   const [least, most] = [shares[0]!, shares.at(-1)!];
   const isAlike = percent(least.share) === percent(most.share);
-  // A single protocol is named: a sweep may simulate others apart, and shows this sentence for all.
+  // Name a lone protocol: a sweep may simulate others separately, and shows this note for all.
   const of = `${percent(least.share)} of the energy${isAlike && shares.length > 1 ? "" : ` with ${least.name}`}`;
   const range = isAlike ? of : `from ${of} to ${percent(most.share)} with ${most.name}`;
   const without = powered.filter(({ parts = [] }) => parts.length === 0).length;

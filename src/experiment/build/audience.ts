@@ -1,16 +1,12 @@
-/** The audience of a scenario: the same for every protocol. */
+/** Selects a scenario's subscribers (`audience`), the same for every protocol. */
 import { bits32, deriveKey, type Key, keyOf } from "../../../sim/base/chance.ts";
 
-/** `sink`: the gateways; `all`: every node; a number: so many nodes, drawn by the seed. */
+/** `sink`: the gateways; `all`: every node; a number: that many nodes, drawn by the seed. */
 export type Audience = "sink" | "all" | number;
 
-/** A node that is no member. */
 export const NOT_A_MEMBER = -1;
 
-/**
- * The member that each node of a world stands for, or {@link NOT_A_MEMBER}. The gateways together are one member, the sink:
- * what one of them knows, the consumer behind them knows.
- */
+/** Each node's subscriber index, or {@link NOT_A_MEMBER}. All gateways form one subscriber, the sink, since they feed the same consumer. */
 export function audienceMembers(
   audience: Audience,
   nodes: readonly { readonly name: string; readonly isGateway: boolean }[],
@@ -26,7 +22,7 @@ export function audienceMembers(
   return members;
 }
 
-/** How many members there are. */
+/** The number of distinct subscribers. */
 export function memberCount(members: Int32Array): number {
   const distinct = new Set(members);
   distinct.delete(NOT_A_MEMBER);

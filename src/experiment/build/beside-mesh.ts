@@ -1,4 +1,4 @@
-/** LoRaWAN beside a mesh: what protocols that need it find there, and what that means for a comparison with others. */
+/** Checks and warnings for LoRaWAN protocols in a LoRa mesh scenario, which run on a separate network. */
 
 import type { Protocol } from "../../../sim/host.ts";
 import { mediumOf, radioNamed } from "../../../sim/radio/media.ts";
@@ -9,8 +9,8 @@ import { building, SetupError } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 
 /**
- * Said with a protocol that finds other radios than most.
- * @throws SetupError where half of the nodes or more reach no gateway directly, the region forbids such radios, or these are no LoRa
+ * Notes and warnings for a protocol that runs on its own LoRaWAN network.
+ * @throws SetupError if at least half of the nodes reach no gateway directly, the region forbids the radios, or they are not LoRa
  */
 export function besideMesh(
   { world, positions }: Pick<BuiltWorld, "world" | "positions">,
@@ -29,7 +29,7 @@ export function besideMesh(
   };
 }
 
-/** A warning where some protocols of a result use LoRaWAN and others a mesh: receivers then decide more than messages do. */
+/** Warns if LoRaWAN is compared with a mesh, where listening dominates the energy. */
 export function unlikeNetworks(
   world: WorldSpec,
   protocols: readonly { readonly name: string; readonly protocol: Protocol }[],

@@ -1,4 +1,4 @@
-/** From settings to the boards of the nodes. */
+/** Builds the nodes' boards from the settings. */
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { type OwnCurrents, withCurrents } from "../../../models/board/own-currents.ts";
@@ -7,21 +7,22 @@ import { radioNamed } from "../../../sim/radio/media.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "./setup-error.ts";
 
-/** What of `nodes` decides over the board. */
+/** The `nodes` settings that determine a board. */
 export interface BoardSettings {
-  /** A name of the boards' catalogue. */
+  /** A name in the board catalogue. */
   readonly board: string;
-  /** Left out: as in the catalogue. */
+  /** Overrides the catalogue. */
   readonly currents?: OwnCurrents | undefined;
-  /** Of a computer; left out: as in the catalogue. */
+  /** Overrides the catalogue, for a computer. */
   readonly machine?: OwnMachine | undefined;
-  /** A radio of the user's own is added to the board. */
+  /** A user-defined radio is added to the board. */
   readonly radio?: { readonly kind: string } | undefined;
 }
 
 /**
- * @param path of the settings, from the scenario's root
- * @throws SetupError where the board would draw no more awake than asleep, or is no computer and gets the memory of one
+ * Builds one board.
+ * @param path of the settings, from the scenario root
+ * @throws SetupError if it would draw no more awake than asleep, or a non-computer is given `machine`
  */
 export function boardOf(
   { board: name, currents, machine, radio }: BoardSettings,
@@ -42,9 +43,9 @@ export function boardOf(
 }
 
 /**
- * Tells the board of a node by its groups: that of the last one which has a board, currents or a machine. A group's currents are those
- * of its own board, or of the board of all; another board has none of the currents that are given for all. A machine without a board is
- * like {@link boardLike} says.
+ * Returns a lookup from a node's groups to its board: that of the last group with a board, currents or a machine. A group's currents apply
+ * to its own board or else the common one; a different board does not inherit the common currents. For a machine without a board, see
+ * {@link boardLike}.
  * @throws SetupError as {@link boardOf}
  */
 export function boardsOf(
@@ -65,8 +66,8 @@ export function boardsOf(
 }
 
 /**
- * Who says how large and how fast a machine's memory is describes another computer than the board of all: it is like the one in the
- * catalogue whose memory is about as fast. With one of both it is the board of all, changed.
+ * For a machine with both memory size and bandwidth: the catalogue computer with the closest bandwidth. With only one of them, the common
+ * board is modified instead.
  */
 export function boardLike(machine: OwnMachine | undefined): string | undefined {
   const { memory, bandwidth } = machine ?? {};

@@ -1,4 +1,4 @@
-/** Builds the world and the protocols of a checked scenario. */
+/** Builds the network and the protocols of a validated scenario. */
 
 import type { Protocol } from "../../../sim/host.ts";
 import { probingShare } from "../../../sim/net/rpl/load.ts";
@@ -10,19 +10,19 @@ import type { FileTexts } from "./file-texts.ts";
 import { type BuiltProtocol, buildProtocol } from "./protocol.ts";
 import { type BuiltWorld, buildWorld } from "./world.ts";
 
-/** A scenario's world and its protocols. The world's warnings include those of the protocols. */
+/** A scenario's network and protocols; `warnings` covers both. */
 export interface Built extends BuiltWorld {
   readonly protocols: readonly BuiltProtocol[];
-  /** With which the run begins. */
+  /** The scenario at the start of the run. */
   readonly scenario: Scenario;
-  /** With which it ends, where it is forked on the way. */
+  /** The scenario at its end, if the run is forked. */
   readonly lastFork?: Scenario;
 }
 
 /**
- * Builds everything that a run of the scenario needs.
- * @param dataSeed the seed of the sensors' data, where it is another than the scenario's
- * @throws SetupError where settings cannot be satisfied together
+ * Builds everything that a run needs.
+ * @param dataSeed the seed of the sensor data, if not the scenario's
+ * @throws SetupError for inconsistent settings
  */
 export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): Built {
   const { settings } = scenario;
@@ -37,13 +37,10 @@ export function build(scenario: Scenario, text: FileTexts, dataSeed?: string): B
   return { ...world, protocols, warnings: [...warnings], scenario };
 }
 
-/** The share of the channel from which on it is said. Own choice: a tenth of what leads to congestion (`channel-load.ts`). */
+/** Channel share that triggers a warning. Our choice: a tenth of the congestion level (`channel-load.ts`). */
 const MUCH = 0.05;
 
-/**
- * A warning where nodes that look for their ways fill the air with that. Protocols that drive the radio as its firmware does find
- * their ways by themselves: with these alone nothing is said.
- */
+/** Warns if RPL's link probing loads the channel, unless all protocols drive the radio and so do their own routing. */
 function routingLoadWarnings(
   { routing, medium: spec, nodes }: WorldSpec,
   protocols: readonly { readonly protocol: Protocol }[],

@@ -1,4 +1,4 @@
-/** Checks a built world for settings that do not work together. */
+/** Consistency checks on a built network. */
 import { processorFor, workDurationUs } from "../../../models/accelerator/processor.ts";
 import { type Board, type BoardRadio, figuresOf, type RadioFigures } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
@@ -17,7 +17,7 @@ import { SetupError } from "./setup-error.ts";
 const US_PER_MS = 1000;
 const US_PER_S = 1e6;
 
-/** @throws SetupError where the audience is more than there is */
+/** @throws SetupError if there are more subscribers than nodes, or the sink has no gateway */
 export function checkAudience(audience: Audience, nodes: number, gateways: number): void {
   if (audience === "sink" && gateways === 0) {
     throw new SetupError(["nodes", "gateways"], "0", "at least 1 where the audience is the sink");
@@ -27,7 +27,7 @@ export function checkAudience(audience: Audience, nodes: number, gateways: numbe
   }
 }
 
-/** @throws SetupError where a board has no such radio, or cannot transmit at this power: no figure says what it would draw */
+/** @throws SetupError if a board lacks the radio or has no current figure for the transmit power */
 export function checkBoards({ radio, nodes }: Pick<Settings, "radio" | "nodes">): void {
   checkBoard(radio, nodes.board, ["nodes", "board"]);
   nodes.groups?.forEach(({ board }, group) => {
@@ -55,7 +55,7 @@ function checkBoard(radio: Settings["radio"], name: string, path: SettingPath): 
 interface NamedBoard {
   readonly board: Board;
   readonly name: string;
-  /** Of the setting that names it. */
+  /** Path of the setting that names it. */
   readonly path: SettingPath;
 }
 
@@ -77,8 +77,8 @@ function boardNamed(name: string): Board {
 }
 
 /**
- * A processor that cannot keep up with its sensor would compute more than there is time.
- * @throws SetupError for the first node whose samples come faster than they are worked on
+ * Checks that each node's processor keeps up with its sensor.
+ * @throws SetupError for the first that does not
  */
 export function checkKeepsUp(name: string, { sampleWork }: Protocol, nodes: readonly NodeSpec[]): void {
   for (const { name: node, sensor, board, accelerator } of nodes) {
@@ -99,7 +99,7 @@ export function checkKeepsUp(name: string, { sampleWork }: Protocol, nodes: read
   }
 }
 
-/** A warning where a run goes on for more than a period after the sensor's own series is over. */
+/** Warns if the run outlasts the sensor's series by more than a period. */
 export function endWarnings(sensor: Sensor, nodes: readonly NodeSpec[], durationUs: number): string[] {
   if (sensor.durationUs === undefined) return [];
   let endUs = 0;
@@ -113,7 +113,7 @@ export function endWarnings(sensor: Sensor, nodes: readonly NodeSpec[], duration
   ];
 }
 
-/** The two largest units of a time, rounded down: "2 d 3 h", "90 s" is "1 min 30 s", below a second "0.25 s". */
+/** A time in its two largest units, rounded down: "2 d 3 h", "1 min 30 s", "0.25 s". */
 function timeText(us: number): string {
   if (us < US_PER_S) return `${us / US_PER_S} s`;
   const seconds = Math.floor(us / US_PER_S);
@@ -129,11 +129,10 @@ function timeText(us: number): string {
 }
 
 /**
- * More nodes than all gateways' networks have addresses for are refused before any link is made, which takes long for so
- * many. Who will be out of reach, and need none, is not known by then, and no reason to plan with too few.
- * @param nodes without the gateways
- * @param routing with rpl a node may come to any gateway, so that all share the addresses of one
- * @throws SetupError where there are too few addresses, however evenly the nodes are spread
+ * Rejects too many nodes for the address space before links are built, which is slow at that size. Unreachable nodes count too.
+ * @param nodes excluding gateways
+ * @param routing with rpl a node may move to any gateway, so all share one address space
+ * @throws SetupError if even an even spread would exceed the addresses
  */
 export function checkAddressCount(nodes: number, gateways: number, routing: Settings["routing"]): void {
   if (gateways > 0 && routing === "rpl" && nodes + gateways > ADDRESS_MAX) {
@@ -148,7 +147,7 @@ function tooFewAddresses(found: string): SetupError {
   return new SetupError(["nodes", "gateways"], found, "networks that 16-bit addresses suffice for", "add gateways");
 }
 
-/** @throws SetupError where the network of one gateway has more nodes than short addresses tell apart */
+/** @throws SetupError if one gateway's network has more nodes than short addresses */
 export function checkAddresses(medium: MediumSpec, vertices: readonly Waypoint[]): void {
   if (vertices.length <= ADDRESS_MAX) return;
   const reachability = mediumOf(medium).reachability();

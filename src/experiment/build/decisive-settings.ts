@@ -1,7 +1,4 @@
-/**
- * Settings on which a close verdict can turn, said with every result: their value, where their default comes from, and which
- * protocols gain from it.
- */
+/** Settings that can reverse a close comparison, listed with every result: value, source of the default, and the protocols favoured. */
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import type { Parameter } from "../../../sim/base/parameters.ts";
 import { radioNamed } from "../../../sim/radio/media.ts";
@@ -11,13 +8,13 @@ import { parseQuantity } from "../../scenario/quantity.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { type FoundSetting, settingAt } from "./setting-at.ts";
 
-/** Where TCP runs. */
+/** Only with TCP. */
 const SEGMENTS: DecisiveSetting = {
   path: "nodes.segmentSize",
   change: "smaller segments need more acknowledgements",
   favours: "datagrams",
 };
-/** The same for all, and yet not as dear to all. */
+/** Equal for all protocols, but not equally costly. */
 const SILENCE: DecisiveSetting = {
   path: "reporting.silence",
   change: "shorter ones send more heartbeats",
@@ -27,10 +24,10 @@ const CHANNEL: readonly DecisiveSetting[] = ["channel.pathLoss.exponent", "chann
   (path) => ({ path, change: "more loss needs more hops", favours: FEWER_FRAMES }),
 );
 
-/** The same of settings of protocols: the entries of a scenario that have them are named together. */
+/** A protocol setting; entries with the same value are listed together. */
 const KEEP_ALIVE = ["keepAlive", "shorter ones send more pings", "protocols without connections"] as const;
 
-/** A sentence for each decisive setting that the scenario has. */
+/** Describes each decisive setting of the scenario. */
 export function decisiveSettings({ readable }: Pick<Scenario, "readable">): readonly string[] {
   const { nodes, radio, ...speaking } = readable as unknown as Readable;
   const model = radioNamed(radio.kind);
@@ -73,8 +70,7 @@ interface Readable extends Speaking {
 }
 
 /**
- * Who publishes with QoS −1 keeps a connection only to hear others. Where nodes have no room for TCP, MQTT's clients are behind
- * the gateways.
+ * Protocols whose nodes keep a connection. QoS −1 publishers need one only to subscribe; without TCP, MQTT clients sit behind the gateways.
  */
 function connectedOf({ audience, protocols }: Speaking, carriesStreams: boolean): Entries {
   const who = typeof audience === "object" && audience !== null && "who" in audience ? audience.who : audience;
@@ -84,7 +80,7 @@ function connectedOf({ audience, protocols }: Speaking, carriesStreams: boolean)
   );
 }
 
-/** A sentence for each value that protocols with a keep-alive have. */
+/** One sentence per distinct keep-alive value. */
 function keepAlives(entries: Entries): readonly string[] {
   const [setting, change, favoured] = KEEP_ALIVE;
   const named = new Map<string, string[]>();
@@ -99,14 +95,14 @@ function keepAlives(entries: Entries): readonly string[] {
   );
 }
 
-/** A value, and the source of its default unless the scenario has another one. */
+/** A value, with its source if it is the default. */
 function written({ parameter, value }: FoundSetting): string {
   const isDefault = "default" in parameter && meaning(parameter, parameter.default) === meaning(parameter, value);
   const source = isDefault && "source" in parameter ? parameter.source : undefined;
   return source === undefined ? `${value}, as the scenario sets it` : `${value} (${source})`;
 }
 
-/** What a value comes to, however it is written. */
+/** Parses quantities, so that different spellings compare equal. */
 function meaning(parameter: Parameter, value: unknown): unknown {
   if (parameter.type !== "quantity" || (typeof value !== "string" && typeof value !== "number")) return value;
   const parsed = parseQuantity(parameter.dimension, value);

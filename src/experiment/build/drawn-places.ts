@@ -1,11 +1,11 @@
-/** Where nodes stand on maps whose links were measured: these say who hears whom, so places decide nothing. */
+/** Node positions for maps of measured topologies. They are for display only, since the measured links determine connectivity. */
 import { placedIn } from "../../../models/placement/file.ts";
 import type { Position } from "../../../models/placement/placement.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { hasPlaces } from "../../files/site/place-table.ts";
 import { building } from "./setup-error.ts";
 
-/** The settings that may name a file with places. */
+/** The settings that may name a file with positions. */
 export interface SiteFiles {
   readonly topology: { readonly kind: string };
   readonly placement?: { readonly kind: string } | undefined;
@@ -20,7 +20,7 @@ export interface DrawnPlaces {
 const NOWHERE: DrawnPlaces = { positions: undefined, assumptions: [] };
 
 /**
- * From the placement's file, or else from the topology's own, where it has places.
+ * Reads positions from the placement's file, or else the topology's.
  * @param names of all vertices
  */
 export function drawnPlaces(
@@ -43,7 +43,7 @@ export function drawnPlaces(
   };
 }
 
-/** Who has no place stands in the middle of those neighbours that have one; who has no such neighbour, in the middle of all. */
+/** A node without a position goes to the centroid of its placed neighbours, or else of all placed nodes. */
 function amongNeighbours(known: readonly (Position | undefined)[], { neighbours }: Graph): readonly Position[] {
   const isPlaced = (position: Position | undefined) => position !== undefined;
   const middle = middleOf(known.filter(isPlaced));

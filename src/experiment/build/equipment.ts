@@ -1,4 +1,4 @@
-/** From settings to what nodes are built of: that of all, or that of their groups. */
+/** Builds each node's hardware from the common and per-group settings. */
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { BatteryModel } from "../../../models/battery/battery.ts";
 import { batteryCatalogue } from "../../../models/battery/catalogue.ts";
@@ -13,22 +13,20 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { type BoardSettings, boardsOf } from "./board.ts";
 import { building, SetupError } from "./setup-error.ts";
 
-/** What a sensing node is built of. One on the mains has it too, and takes nothing from the battery. */
+/** A sensing node's hardware. Mains-powered nodes have it too, but do not use the battery. */
 export interface Equipment extends Pick<NodeSpec, "board" | "accelerator" | "parts" | "awake" | "panel"> {
   readonly battery: BatteryModel;
 }
 
-/** The settings that decide over it. */
 export interface EquipmentSettings extends BoardSettings {
   readonly seed: string;
-  /** ms since the Unix epoch at the begin of the run. */
+  /** Start of the run, ms since the Unix epoch. */
   readonly epochMs: number;
-  /** A battery's kind, its own settings beside it. */
   readonly battery: Settings["battery"];
   readonly accelerator: { readonly kind: keyof typeof acceleratorCatalogue };
-  /** What nodes draw beside processor and radio; left out: nothing. */
+  /** Loads besides processor and radio. Default: none. */
   readonly draws?: Draws | undefined;
-  /** How long processors stay awake around messages, µs; left out: not at all. */
+  /** How long processors stay awake around messages, µs. Default: 0. */
   readonly awake?: number | undefined;
   readonly groups?: Settings["nodes"]["groups"];
   /** Whether boards boot for each sample. */
@@ -36,9 +34,9 @@ export interface EquipmentSettings extends BoardSettings {
 }
 
 /**
- * Tells what a node is built of by its groups, of which later ones decide. Nodes of the same groups share it.
- * @param periodUs from one sample to the next, µs
- * @throws SetupError where settings cannot be satisfied
+ * Returns a cached lookup from a node's groups to its hardware; later groups take precedence.
+ * @param periodUs the sampling period
+ * @throws SetupError if the settings cannot be satisfied
  */
 export function equipmentOf(settings: EquipmentSettings, periodUs: number): (groups: readonly number[]) => Equipment {
   const { seed, epochMs, groups: entries = [] } = settings;
@@ -72,7 +70,7 @@ export function equipmentOf(settings: EquipmentSettings, periodUs: number): (gro
     const boot = settings.boots === true ? board.boot : undefined;
     const equipment = {
       board,
-      // The settings were decoded by this kind's own description.
+      // The settings were decoded with this kind's description.
       accelerator: acceleratorCatalogue[accelerator.kind].build(accelerator as never, { board }),
       parts: boot === undefined ? parts : [...(parts ?? []), { steadyA: 0, sample: boot }],
       awake: awakeUs === undefined ? undefined : { currentA: board.cpuA - board.sleepA, lastsUs: awakeUs },
@@ -89,10 +87,9 @@ export function equipmentOf(settings: EquipmentSettings, periodUs: number): (gro
 type Draws = NonNullable<Value<typeof describedDraws>>;
 
 /**
- * What the parts of a sensing node draw. One that takes longer than from sample to sample is on all the time.
- * @param periodUs from one sample to the next, µs
- * @param path of the settings that hold these, from the scenario's root
- * @throws SetupError where a current for each sample has no duration
+ * The loads of a sensing node's parts. A per-sample load longer than the period is always on.
+ * @param path of the enclosing settings, from the scenario root
+ * @throws SetupError if a per-sample current has no duration
  */
 function partsOf(draws: Draws, periodUs: number, path: readonly (string | number)[]): readonly Draw[] {
   return draws.map((draw, index) => {

@@ -6,16 +6,15 @@ import type { FaultSettings } from "../drawn-fault.ts";
 import { SetupError } from "./setup-error.ts";
 import { nodesNamed, type Struck } from "./struck.ts";
 
-/** One strike of a fault. */
+/** One occurrence of a fault. */
 export interface Strike {
-  /** Its place in the scenario's list. */
+  /** Its index in the scenario's list. */
   readonly entry: number;
   readonly nodes: readonly number[];
   readonly atUs: number;
   readonly world: Struck;
 }
 
-/** A sensor that tells the truth. */
 const RIGHT = { isStuck: false, gain: 1, offset: 0, withinUs: 0, noise: 0 } as const;
 
 type Of<K extends FaultSettings["kind"]> = Extract<FaultSettings, { readonly kind: K }>;
@@ -64,7 +63,7 @@ export function faultsAt(settings: FaultSettings, strike: Strike): readonly Worl
   }
 }
 
-/** @throws SetupError where samples are texts, or several quantities, which nothing can be added to */
+/** @throws SetupError for texts or multi-quantity samples, to which nothing can be added */
 function requireReadings({ entry, world }: Strike): void {
   if (!world.nodes.some(({ sensor }) => sensor !== undefined && isSymbolic(sensor))) return;
   const hint = "sensor-stuck works with any sensor";

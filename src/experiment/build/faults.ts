@@ -1,4 +1,4 @@
-/** From `faults` of a scenario to what happens in its world: who is struck, and when, is drawn before the run. */
+/** Fault injection: expands a scenario's `faults` into timed events. Their targets and times are drawn before the run. */
 
 import { deriveKey, type Key, keyOf, uniform } from "../../../sim/base/chance.ts";
 import { exponentialFromUniform } from "../../../sim/base/maths.ts";
@@ -17,18 +17,21 @@ import { SetupError } from "./setup-error.ts";
 import { nodesOf, picked, type Struck } from "./struck.ts";
 
 export interface BuiltFaults {
-  /** In the order of time. */
+  /** In time order. */
   readonly faults: readonly WorldFault[];
   readonly drawn: readonly DrawnFault[];
   readonly warnings: readonly string[];
 }
 
-/** Strikes of one entry at most: own choice, one a minute for half a year. */
+/** Limit per entry. Our choice: one a minute for half a year. */
 const STRIKES_MAX = 250_000;
-/** The draw of when a strike comes. */
+/** Index of the draw for an occurrence's time. */
 const WHEN = 0;
 
-/** @throws SetupError where an entry leaves open when it happens, happens too often, or names a place that there is not */
+/**
+ * Draws all faults of a scenario.
+ * @throws SetupError if an entry has no time, occurs too often, or names an invalid region
+ */
 export function buildFaults(scenario: Scenario, world: Struck): BuiltFaults {
   const { settings, readable } = scenario;
   if (settings.faults === undefined || settings.faults.length === 0) return { faults: [], drawn: [], warnings: [] };
@@ -56,14 +59,14 @@ export function buildFaults(scenario: Scenario, world: Struck): BuiltFaults {
 }
 
 interface Happened {
-  /** Nodes that it may strike. */
+  /** Candidate nodes. */
   readonly among: number;
   readonly strikes: number;
-  /** Strikes that hit somebody. */
+  /** Occurrences that hit a node. */
   readonly hits: number;
 }
 
-/** What an entry does otherwise than it reads; `undefined`: nothing. */
+/** A warning if an entry does not do what it appears to. */
 function unexpected(one: FaultSettings, { among, strikes, hits }: Happened): string | undefined {
   const { who, pick, at } = one;
   if (among === 0) return `affects no node: no node is ${whereOf(who)}.`;
@@ -112,7 +115,7 @@ function strikesOf(
   throw new SetupError(["faults", entry, "every"], "a fault that happens too often", `at most ${STRIKES_MAX} in a run`);
 }
 
-/** A world's nodes and faults, in which each node joins once: when it is first to. It boots then, and its truth counts from there on. */
+/** Keeps only each node's first join, which becomes its boot time and the start of its ground truth. */
 export function withJoining(
   nodes: WorldSpec["nodes"],
   faults: readonly WorldFault[],
@@ -131,9 +134,9 @@ export function withJoining(
 const TIME = expectation({ type: "quantity", dimension: "time", doc: "" });
 
 /**
- * When a fault happens, µs of the run: after a time, or at a date of the log that sensors play, or of the scenario.
- * @param entry its place in the scenario's list
- * @throws SetupError where it is no time, or a date that the run does not have
+ * Resolves a fault's `at` to simulation time: an offset, or a date in the log's or scenario's calendar.
+ * @param entry its index in the scenario's list
+ * @throws SetupError for an invalid time or a date outside the run
  */
 export function faultTimeUs(at: NonNullable<FaultSettings["at"]>, entry: number, dated: Dated): number {
   if (typeof at === "number") return at;

@@ -1,12 +1,12 @@
-/** The files that a scenario names. */
+/** Access to the input files that a scenario names. */
 
 import type { EncodeTexts } from "../../../models/encoder/encoder-model.ts";
 
-/** The text of a file that the scenario names, read beforehand. */
+/** Returns the preloaded text of a file. */
 export interface FileTexts {
   (path: string): string;
-  /** In pieces, a log that is longer than a text can be; `undefined` of any other file. */
+  /** Streams a log that is too long for one string; `undefined` for other files. */
   readonly long?: ((path: string) => Iterable<string> | undefined) | undefined;
-  /** Vectors of texts, of encoders that are not part of the simulation. */
+  /** Text vectors from encoders that run outside the simulation. */
   readonly encoded?: EncodeTexts | undefined;
 }

@@ -1,4 +1,4 @@
-/** What gateways are called, and where in a graph they stand. */
+/** Default gateway names: "gateway", or "gateway-1", "gateway-2" … */
 import { centre, hopDistances } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { SetupError } from "./setup-error.ts";
@@ -7,7 +7,10 @@ export function usualGatewayNames(gateways: number): readonly string[] {
   return Array.from({ length: gateways }, (_, i) => (gateways === 1 ? "gateway" : `gateway-${i + 1}`));
 }
 
-/** Names for the gateways. @throws SetupError where a node has one of them */
+/**
+ * The default gateway names.
+ * @throws SetupError if a node has one of them
+ */
 export function namesOfGateways(gateways: number, names: readonly string[]): readonly string[] {
   const gatewayNames = usualGatewayNames(gateways);
   const taken = new Set(gatewayNames);
@@ -16,7 +19,7 @@ export function namesOfGateways(gateways: number, names: readonly string[]): rea
   throw new SetupError(["nodes"], `a node named ${clash}`, "names that no gateway has", "rename the nodes");
 }
 
-/** The first gateway where the setting says; each further one as far as can be from those there are (k-centre greedy). */
+/** Places the first gateway as `first` specifies, and each further one as far as possible from the others (greedy k-centre). */
 export function gatewayPlaces(graph: Graph, gateways: number, first: "centre" | "first"): Set<number> {
   const places = new Set<number>();
   if (gateways === 0) return places;

@@ -1,4 +1,4 @@
-/** Which nodes belong to which of `nodes.groups`, and what does not go together there. */
+/** Assigns nodes to `nodes.groups` and validates the groups. */
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import { etxTree } from "../../../sim/net/routing.ts";
 import type { Settings } from "../../scenario/resolved.ts";
@@ -6,19 +6,18 @@ import type { FirstBattery } from "../metrics/first-battery.ts";
 import type { Vertex } from "./nodes.ts";
 import { SetupError } from "./setup-error.ts";
 
-/** What decides over who is in which group. */
+/** The settings that determine group membership. */
 export interface GroupSettings {
-  /** Left out: there are none. */
   readonly groups?: Settings["nodes"]["groups"];
-  /** By the name of a copy, the node that it copies: it is in that one's groups. */
+  /** Maps a copied node to its original, whose groups it shares. */
   readonly originals?: ReadonlyMap<string, string> | undefined;
 }
 
 const NO_GROUPS: readonly number[] = [];
 
 /**
- * The groups of each node, by their places in the settings, ascending.
- * @param relays 1 for each node that relays; left out: not known yet, and groups of relays or leaves are empty
+ * Each node's group indices, ascending.
+ * @param relays 1 per relay; if omitted, groups of relays or leaves are empty
  */
 export function groupsOfNodes(
   { groups = [], originals }: GroupSettings,
@@ -39,15 +38,15 @@ export function groupsOfNodes(
   );
 }
 
-/** Whether who relays has to be known. */
+/** Whether any group selects relays or leaves. */
 export function areByRole({ groups = [] }: GroupSettings): boolean {
   return groups.some(({ who }) => typeof who === "string");
 }
 
 /**
- * 1 for each node that relays for others: where all may, each through which others reach a gateway.
- * @param leaves 1 for each node that never does; left out: there are none
- * @throws SetupError where any may, and no gateway says who does
+ * 1 per relay. If any node may relay, the relays are the parents in the routing tree.
+ * @param leaves 1 per node that never relays
+ * @throws SetupError if the tree is needed and there is no gateway
  */
 export function relaysAmong(
   leaves: Uint8Array | undefined,
@@ -68,8 +67,8 @@ export function relaysAmong(
 }
 
 /**
- * Warns of groups without a node: who relays can depend on the seed.
- * @throws SetupError where a group has a gateway, or a battery for nodes on the mains
+ * Warns about empty groups, as relays can depend on the seed.
+ * @throws SetupError if a group contains a gateway, or gives a battery to a mains-powered node
  */
 export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly string[] {
   return groups.flatMap(({ who, battery }, group) => {
@@ -84,7 +83,7 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
       );
     if (members.length === 0) return [`No node is among the ${who} of nodes.groups.${group}, which changes nothing.`];
     const powered = members.filter(({ isOnMains }) => isOnMains === true);
-    // Of relays some may be on the mains; a node that is named is meant.
+    // A role group may include some mains-powered nodes; a named node may not be one.
     if (battery === undefined || powered.length === 0) return [];
     if (typeof who === "string" && powered.length < members.length) return [];
     throw new SetupError(
@@ -96,7 +95,7 @@ export function checkGroups({ groups = [] }: GroupSettings, vertices: readonly V
   });
 }
 
-/** What each node is to the others, as far as a group says it; `undefined` without groups. */
+/** Each node's role according to its groups; `undefined` without groups. */
 export function rolesInGroups(
   { groups = [] }: GroupSettings,
   vertices: readonly Vertex[],
@@ -108,7 +107,7 @@ export function rolesInGroups(
   });
 }
 
-/** Who is built otherwise than the rest, in a sentence. */
+/** Describes the groups whose hardware differs. */
 export function groupAssumptions({ groups = [] }: GroupSettings, vertices: readonly Vertex[]): readonly string[] {
   const told = groups.flatMap(({ who, ...own }, group) => {
     const members = vertices.filter((vertex) => vertex.groups?.includes(group));

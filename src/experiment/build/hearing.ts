@@ -1,14 +1,14 @@
-/** Who hears whom in a built world, and how well, for those who ask about the network alone. */
+/** The connectivity graph of a built network, for queries that need no simulation. */
 import type { Graph } from "../../../models/topology/topology.ts";
 import { mediumOf } from "../../../sim/radio/media.ts";
 import type { BuiltWorld } from "./world.ts";
 
 export interface Hearing {
-  /** Of the vertices, gateways included. */
+  /** Vertex names, including gateways. */
   readonly names: readonly string[];
-  /** Vertices that are gateways. */
+  /** Vertex indices of the gateways. */
   readonly gateways: readonly number[];
-  /** Links that mostly work, both ways. */
+  /** Links that mostly work in both directions. */
   readonly graph: Graph;
 }
 
@@ -20,7 +20,7 @@ export function hearingIn({ world: { nodes, medium } }: Pick<BuiltWorld, "world"
   };
 }
 
-/** How many nodes would need others to pass their messages on. */
+/** Counts the nodes that have no direct link to a gateway. */
 export function strayNodes({ world: { nodes, medium } }: Pick<BuiltWorld, "world">): number {
   const { neighbours } = mediumOf(medium).reachability().graph;
   const isStray = (node: number) => !neighbours[node]!.some((one) => nodes[one]!.isGateway);

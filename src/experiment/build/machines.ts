@@ -1,11 +1,11 @@
-/** What protocols may know of the processors of a world's nodes. */
+/** Describes the nodes' processors to protocols. */
 import { type Processor, processorOf } from "../../../models/accelerator/processor.ts";
 import type { Machine, MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { boardLike } from "./board.ts";
 
-/** The nodes as machines, in their order, which is that of their addresses. */
+/** The nodes as machines, in address order. */
 export function machinesOf(nodes: readonly NodeSpec[]): readonly Machine[] {
   return nodes.map(({ name, board, accelerator }, address) => ({
     name,
@@ -15,12 +15,12 @@ export function machinesOf(nodes: readonly NodeSpec[]): readonly Machine[] {
   }));
 }
 
-/** A processor whose memory nobody has told holds every model. */
+/** Unspecified memory is unlimited. */
 function speedOf({ models, bytesPerS, operationsPerS, layerUs = 0 }: Processor): MachineSpeed {
   return { memoryBytes: models?.keptBytes ?? Number.POSITIVE_INFINITY, bytesPerS, operationsPerS, layerUs };
 }
 
-/** What is taken for granted of machines of one's own that name no board. */
+/** Assumptions for user-defined machines that name no board. */
 export function machineAssumptions({ board: common, groups = [] }: Settings["nodes"]): readonly string[] {
   return groups.flatMap(({ board, machine }, group) => {
     if (machine === undefined || board !== undefined) return [];

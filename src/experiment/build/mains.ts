@@ -1,4 +1,4 @@
-/** Who is on the mains and who relays, and what follows from it: all others are leaves. */
+/** Assigns node roles: mains-powered nodes, battery-powered relays, and leaves. */
 import type { Reachability } from "../../../sim/net/reachability.ts";
 import { etxTree } from "../../../sim/net/routing.ts";
 import { mediumOf } from "../../../sim/radio/media.ts";
@@ -11,17 +11,17 @@ import type { Vertex } from "./nodes.ts";
 import { deadSpots, type LostAdvice } from "./radio-field.ts";
 import { SetupError } from "./setup-error.ts";
 
-/** What decides over what nodes are to each other, and what they are built of. */
+/** The settings that determine roles and groups. */
 export interface RoleSettings extends GroupSettings {
   readonly mains: Settings["nodes"]["mains"];
-  /** Who relays on a battery. */
+  /** Battery-powered relays. */
   readonly relays?: Settings["nodes"]["relays"];
 }
 
 /**
- * What each node is. `undefined` where no node is on the mains, and each may relay.
- * @param known 1 for each node that is a relay, whatever the reachability; left out: none is known
- * @throws SetupError where relays are to be on the mains, and nothing says who they are, or a node is said to be on both
+ * Assigns the roles; `undefined` if no node is mains-powered and all may relay.
+ * @param known 1 per node already known to relay
+ * @throws SetupError if relays are to be mains-powered but there is no gateway, or a node is listed as both
  */
 export function rolesAmong(
   { mains = "none", relays }: RoleSettings,
@@ -66,7 +66,7 @@ function relaysInTree(vertices: readonly Vertex[], { graph, meanLoss }: Reachabi
   );
 }
 
-/** What helps nodes out of reach: those between them and a gateway may be leaves. */
+/** Extends the advice for unreachable nodes, which may be behind leaves. */
 export function lostWith({ mains, relays }: RoleSettings, lost: LostAdvice): LostAdvice {
   const named = [
     ...(typeof mains === "object" ? ["nodes.mains"] : []),
@@ -79,7 +79,7 @@ export function lostWith({ mains, relays }: RoleSettings, lost: LostAdvice): Los
   };
 }
 
-/** The same vertices, each knowing what it is. @param groups of each */
+/** Adds roles and groups to the vertices. */
 export function withRoles(
   vertices: readonly Vertex[],
   roles: SiteRoles | undefined,
@@ -92,7 +92,10 @@ export function withRoles(
   }));
 }
 
-/** The same of a whole network of links. @throws SetupError where most nodes would need a leaf to relay for them */
+/**
+ * Assigns roles and groups in a network of links.
+ * @throws SetupError if most nodes could reach a gateway only through a leaf
+ */
 export function withRolesOverLinks(plan: NetworkPlan, settings: RoleSettings): NetworkPlan {
   const reachability = mediumOf(plan.medium).reachability();
   const roles = rolesAmong(settings, plan.vertices, reachability);
@@ -105,7 +108,7 @@ export function withRolesOverLinks(plan: NetworkPlan, settings: RoleSettings): N
   return { ...plan, vertices, warnings: [...plan.warnings, ...warnings] };
 }
 
-/** Says which batteries are drained by a plant that is seldom built: relays that always listen are mostly on the mains. */
+/** Warns about always-on relays on batteries, which real deployments usually put on mains power. */
 export function mainsWarnings({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">): readonly string[] {
   const { isAlwaysOn } = mediumOf(medium);
   const powered = nodes.flatMap(({ battery, isLeaf }, node) =>
@@ -124,7 +127,7 @@ export function mainsWarnings({ nodes, medium }: Pick<WorldSpec, "nodes" | "medi
   ];
 }
 
-/** What a reader of the results must know of nodes on the mains and of those that relay, in sentences. */
+/** Describes which nodes are mains-powered and which relay. */
 export function mainsAssumptions(
   { mains = "none", relays }: RoleSettings,
   vertices: readonly Vertex[],

@@ -22,9 +22,9 @@ import { planSite, type RadioSettings } from "./radio.ts";
 import { OVER_LINKS } from "./radio-field.ts";
 import { building, SetupError } from "./setup-error.ts";
 
-/** Losses are those of frames with so many bytes, as sensitivities are. */
+/** Frame size that loss rates refer to, as for sensitivity. */
 const FRAME_BYTES = 20;
-/** Between these ratios of signal to noise, dB, any radio goes from losing everything to losing nothing. */
+/** Every radio goes from total loss to none within this SNR range. */
 const RATIOS_DB = [-60, 60] as const;
 const HALVINGS = 50;
 const AS_MEASURED =
@@ -49,7 +49,7 @@ interface EdgePowers {
 
 /**
  * Builds a network of radios that hear each other along the edges of a topology.
- * @throws SetupError where the graph cannot be made, most nodes reach no gateway, or the radio's settings conflict
+ * @throws SetupError if the graph cannot be built, most nodes reach no gateway, or the radio's settings conflict
  */
 export function buildMeasuredRadio(demand: MeasuredDemand): NetworkPlan {
   const { radio, topology } = demand;
@@ -62,7 +62,7 @@ export function buildMeasuredRadio(demand: MeasuredDemand): NetworkPlan {
   const rowsOfSite = (): RadioSite["rowsOf"] => {
     let received: number[][] | undefined;
     return ({ noiseDbm, lockThresholdDb }) => {
-      // The scenario's radio asks first and fixes the powers; other radios at the site receive the same.
+      // The first call, for the scenario's radio, fixes the powers for other radios at the site.
       received ??= graph.neighbours.map((neighbours, from) =>
         neighbours.map((to, i) => powers.receivedDbm(from, i, noiseDbm(to))),
       );
@@ -116,7 +116,7 @@ function sleepingRelayWarnings({ medium: spec, vertices }: NetworkPlan): string[
   ];
 }
 
-/** Warns of link settings that the radio overrides. A default cannot be told from a setting that was left out. */
+/** Warns of link settings that the radio overrides. An explicit default cannot be distinguished from an omitted setting. */
 function unusedLinkWarnings(link: LinkChoice, radio: RadioChoice): string[] {
   const unused = link.kind === "switched" ? ["kind: switched"] : changedLinkSettings(link);
   if (unused.length === 0) return [];
@@ -131,7 +131,7 @@ function receivedDbm(kind: QualityKind, value: number, noiseDbm: number, layer: 
   return noiseDbm + (kind === "snr" ? value : ratioForLoss(layer, value));
 }
 
-/** The ratio of signal to noise, dB, at which a radio loses such a share of frames; −∞ where it loses all. */
+/** The SNR at which a radio has this frame loss; −∞ for total loss. */
 function ratioForLoss(layer: PhysicalLayer, loss: number): number {
   if (loss >= 1) return Number.NEGATIVE_INFINITY;
   let [low, high]: [number, number] = [...RATIOS_DB];
@@ -150,16 +150,16 @@ const MESHTASTIC = { usualHz: 250e3, leastHz: 125e3 };
 const KHZ = 1000;
 
 interface MeasuredAt {
-  /** What is to be added to a ratio from the file, dB, to have it in the radio's own channel for as much signal. */
+  /** Converts the file's SNR to the radio's bandwidth at equal signal power. */
   readonly addedDb: number;
   readonly assumption: string;
 }
 
 /**
- * At which bandwidth signal-to-noise ratios were measured: the noise of a wider channel is louder, the signal is not.
- * @param said by the scenario, Hz; left out: as usual
- * @returns `undefined` where all channels of the radio are alike
- * @throws SetupError where the scenario says it nevertheless
+ * Corrects for the bandwidth at which SNRs were measured: a wider channel has more noise but the same signal.
+ * @param said the scenario's `snrBandwidth`, Hz, if set
+ * @returns `undefined` if the radio has a fixed bandwidth
+ * @throws SetupError if it is set for such a radio
  */
 function measuredAt(radio: RadioChoice, layer: PhysicalLayer, said: number | undefined): MeasuredAt | undefined {
   const model = radioNamed(radio.kind)!;

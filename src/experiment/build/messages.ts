@@ -1,4 +1,4 @@
-/** Whether a slow radio carries a protocol's messages, and how often: said before the run. */
+/** Checks before the run whether a protocol's messages fit a slow radio, and how often they can be sent. */
 
 import { S_PER_MIN, US_PER_S } from "../../../sim/base/units.ts";
 import type { Protocol } from "../../../sim/host.ts";
@@ -8,18 +8,18 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 
-/** Longer than any frame of a slow radio, bytes. */
+/** Longer than any frame of a slow radio. */
 const IN_PARTS_BYTES = 256;
 
-/** What a usual message takes of a slow radio. */
+/** Frames and airtime of a typical message. */
 export interface Carried {
   readonly frames: number;
   readonly airtimeUs: number;
-  /** The share of time in which one node may send. */
+  /** Permitted duty cycle. */
   readonly share: number;
 }
 
-/** `undefined` where the radio is fast, or nothing is known of the protocol's messages. */
+/** A message's cost on a slow radio; `undefined` for a fast radio or an unknown message size. */
 export function carriedBy(
   protocol: Protocol,
   { world, context }: Pick<BuiltWorld, "world" | "context">,
@@ -34,7 +34,10 @@ export function carriedBy(
   return { frames, airtimeUs, share: slow.share };
 }
 
-/** Sentences for the reader of a result. @throws SetupError where frames are too short even for a part of a message */
+/**
+ * Notes and warnings on message airtime.
+ * @throws SetupError if frames are too short even for a fragment
+ */
 export function aboutMessages(
   name: string,
   protocol: Protocol,
@@ -71,8 +74,8 @@ function timeText(us: number): string {
 }
 
 /**
- * Whether a protocol's messages fit a radio that carries nothing but short ones.
- * @throws SetupError for what is too long, or needs packets of IP, where the radio has no room for them
+ * Checks that messages fit a radio that carries only short ones.
+ * @throws SetupError if they are too long or need IP packets
  */
 export function checkFits(name: string, protocol: Protocol, world: WorldSpec): void {
   const { carriesPackets, payloadBytes } = mediumOf(world.medium);
@@ -82,7 +85,7 @@ export function checkFits(name: string, protocol: Protocol, world: WorldSpec): v
   const expected = `messages of at most ${payloadBytes} bytes, which is what one advertisement of this radio carries`;
   if (usesDatagrams === true || streamPort !== undefined)
     throw new SetupError(path, "IP packets", expected, "use send-all, deadband, prediction or bluetooth-mesh");
-  // Who drives the radio sees to it.
+  // A protocol that drives the radio handles this itself.
   if (drivesRadio === true && messageBytes !== undefined) return;
   if (drivesRadio === true)
     throw new SetupError(path, "LoRa frames", expected, "use send-all, deadband, prediction or bluetooth-mesh");
@@ -99,7 +102,7 @@ export function checkFits(name: string, protocol: Protocol, world: WorldSpec): v
   throw new SetupError(path, `messages of ${longest} bytes`, expected, cure);
 }
 
-/** @throws SetupError for what a network does beside carrying messages, and needs packets of IP or longer frames for */
+/** @throws SetupError for security or routing, which need IP packets or longer frames */
 function checkBare({ security = "none", routing = "known" }: WorldSpec): void {
   const why = "an advertisement of this radio has no room for more than the message";
   if (security !== "none") throw new SetupError(["security"], security, "none", why);

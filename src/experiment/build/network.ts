@@ -1,4 +1,4 @@
-/** From settings to a network of links: the graph, who stands where in it, and what its links do. */
+/** Builds a network of abstract links: the graph, gateway placement and link properties. */
 import { lossCatalogue } from "../../../models/link/catalogue.ts";
 import type { LossModel } from "../../../models/link/link.ts";
 import { type LocalNetwork, localNetworks } from "../../../models/link/local-networks.ts";
@@ -15,19 +15,18 @@ import { gatewayPlaces, namesOfGateways } from "./gateways.ts";
 import type { Vertex } from "./nodes.ts";
 import { building, SetupError } from "./setup-error.ts";
 
-/** The network of a scenario, before its nodes get their parts. */
+/** A scenario's network, before nodes get their hardware. */
 export interface NetworkPlan {
   readonly vertices: readonly Vertex[];
   readonly medium: MediumSpec;
-  /** Where each vertex stands; `undefined` over a topology. */
+  /** Each vertex's position; `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
-  /** What a reader of the results must know of the network, in sentences. */
   readonly warnings: readonly string[];
-  /** What decides over results beside what every such network has, in sentences. */
+  /** Assumptions specific to this network. */
   readonly assumptions?: readonly string[];
 }
 
-/** A local network; what is left out is as usual there. */
+/** A switched local network; omitted values come from its preset. */
 export interface SwitchedChoice {
   readonly kind: "switched";
   readonly network: keyof typeof localNetworks;
@@ -37,7 +36,7 @@ export interface SwitchedChoice {
   readonly timeout: number;
 }
 
-/** What links do to frames; of an ideal link only latency and header count. */
+/** Link properties; an ideal link uses only latency and header. */
 export interface FrameLinkChoice {
   readonly kind: "ideal" | "lossy";
   readonly latency: readonly [number, number];
@@ -50,7 +49,7 @@ export interface FrameLinkChoice {
 
 export type LinkChoice = FrameLinkChoice | SwitchedChoice;
 
-/** The settings that all topologies share, and the kind whose own settings lie beside them. */
+/** Settings shared by all topologies, plus the kind, whose own settings are in the same object. */
 export interface TopologyChoice {
   readonly kind: keyof typeof topologyCatalogue;
   readonly medium: "point-to-point" | "broadcast";
@@ -58,16 +57,15 @@ export interface TopologyChoice {
   readonly link: LinkChoice;
 }
 
-/** What the network has to hold. */
 export interface NetworkDemand {
   readonly seed: string;
   readonly topology: TopologyChoice;
-  /** Only a file's: where nodes stand on maps. */
+  /** Only from a file, for positions on maps. */
   readonly placement?: { readonly kind: string } | undefined;
   /** Names of the sensing nodes. */
   readonly names: readonly string[];
   readonly gateways: number;
-  /** Left out: gateways are called as usual. */
+  /** If omitted, the default names. */
   readonly gatewayNames?: readonly string[] | undefined;
   readonly transmitPowerDbm: number;
   readonly text: (path: string) => string;
@@ -79,7 +77,10 @@ export interface PopulatedGraph {
   readonly vertices: readonly Vertex[];
 }
 
-/** @throws SetupError where the graph cannot be made or is not connected */
+/**
+ * Builds the network.
+ * @throws SetupError if the graph cannot be built or is not connected
+ */
 export function buildNetwork(demand: NetworkDemand): NetworkPlan {
   const { graph, vertices } = buildGraph(demand);
   const medium = mediumOf(graph, demand.topology, demand.transmitPowerDbm);
@@ -92,13 +93,16 @@ export function buildNetwork(demand: NetworkDemand): NetworkPlan {
   return { vertices, medium, ...drawn, warnings: [] };
 }
 
-/** Builds a topology's graph and places the gateways in it. @throws SetupError where it cannot be made */
+/**
+ * Builds a topology's graph and places the gateways in it.
+ * @throws SetupError if it cannot be built
+ */
 export function buildGraph(demand: Omit<NetworkDemand, "transmitPowerDbm">): PopulatedGraph {
   const { topology, seed, text, names, gateways } = demand;
   const gatewayNames = demand.gatewayNames ?? namesOfGateways(gateways, names);
   const all = [...names, ...gatewayNames];
   const context = { order: all.length, random: setupStream(seed, "topology"), text, names: all };
-  // The settings were decoded by this kind's own description.
+  // The settings were decoded with this kind's description.
   const graph = building(["topology"], () => topologyCatalogue[topology.kind].build(topology as never, context));
   const places =
     topology.kind === "file" ? lastVertices(graph, gateways) : gatewayPlaces(graph, gateways, topology.gateway);
@@ -110,7 +114,7 @@ export function buildGraph(demand: Omit<NetworkDemand, "transmitPowerDbm">): Pop
   return { graph, vertices };
 }
 
-/** @throws SetupError where the graph is not connected */
+/** @throws SetupError if the graph is not connected */
 export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: TopologyChoice): void {
   const apart = unreachableName(
     graph,
@@ -127,7 +131,7 @@ export function checkConnected({ graph, vertices }: PopulatedGraph, { kind }: To
   );
 }
 
-/** In a file, edges name the nodes and then the gateways. */
+/** In a file's graph, the gateways come after the nodes. */
 function lastVertices(graph: Graph, gateways: number): Set<number> {
   return new Set(Array.from({ length: gateways }, (_, i) => graph.order - 1 - i));
 }
@@ -151,7 +155,7 @@ function mediumOf(graph: MeasuredGraph, { medium, link }: TopologyChoice, transm
   };
 }
 
-/** @throws SetupError where one transmission is to reach all: TCP has nothing of the kind */
+/** @throws SetupError for a broadcast medium, which TCP cannot use */
 function switchedOf(
   { network, roundTrip, bitRate, buffer, timeout }: SwitchedChoice,
   medium: TopologyChoice["medium"],
@@ -182,7 +186,7 @@ function switchedOf(
   };
 }
 
-/** @throws SetupError where the file's qualities mean nothing to links */
+/** @throws SetupError if the file's link qualities do not apply to these links */
 function linkLossOf({ measured }: MeasuredGraph, { kind }: LinkChoice): LinkMediumSpec["linkLoss"] {
   if (measured === undefined) return undefined;
   if (measured.kind !== "loss") {
@@ -198,7 +202,7 @@ function linkLossOf({ measured }: MeasuredGraph, { kind }: LinkChoice): LinkMedi
   throw new SetupError(["topology", "link"], `${kind} links, and losses in the file`, "link: lossy");
 }
 
-/** Settings of a loss model: its kind, its own settings beside it. */
+/** A loss model's kind together with its settings. */
 export type LossChoice = { readonly kind: keyof typeof lossCatalogue };
 
 /** The loss model of `topology.link`; only lossy links have one. */
@@ -206,7 +210,10 @@ export function buildLinkLoss(link: LinkChoice): LossModel {
   return buildLoss((link.kind === "lossy" && link.loss) || { kind: "none" }, ["topology", "link", "loss"]);
 }
 
-/** @throws SetupError below `path` where the settings cannot be satisfied */
+/**
+ * Builds a loss model.
+ * @throws SetupError under `path` for invalid settings
+ */
 export function buildLoss(loss: LossChoice, path: readonly string[]): LossModel {
   return building(path, () => lossCatalogue[loss.kind].build(loss as never, undefined as never));
 }

@@ -1,12 +1,13 @@
-/** Names of nodes in settings: wherever one stands, there has to be such a node. */
+/** Validates the node names that appear in settings. */
 import { alternatives, didYouMean } from "../../scenario/fault.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { type SettingPath, visitSettings } from "../../scenario/visit.ts";
 import { SetupError } from "./setup-error.ts";
 
 /**
- * @param nodes the names of all nodes, asked for once a setting has one
- * @throws SetupError for the first setting that names a node which is not there
+ * Checks every setting that names a node.
+ * @param nodes returns all node names; called only if needed
+ * @throws SetupError for the first unknown name
  */
 export function checkNodeNames(settings: Settings, nodes: () => readonly string[]): void {
   let names: ReadonlySet<string> | undefined;
@@ -27,8 +28,9 @@ export function nodeNameSettings(settings: Settings): readonly string[] {
 }
 
 /**
- * @param beside words that could stand there as well
- * @throws SetupError where no node is called so
+ * Checks one name.
+ * @param beside other permitted words
+ * @throws SetupError if no node has this name
  */
 export function requireNode(
   name: string,
@@ -41,7 +43,6 @@ export function requireNode(
   throw new SetupError(path, `no node ${JSON.stringify(name)}`, expected, meant(name, [...beside, ...names]));
 }
 
-/** So many names are told one by one. */
 const NAMED = 4;
 
 /** "the name of a node: node-1 to node-8 or gateway". */
@@ -53,7 +54,7 @@ function expectedName(names: readonly string[]): string {
   return `the name of a node: ${more === "" ? alternatives(told) : told.slice(0, NAMED).join(", ")}${more}`;
 }
 
-/** A number alone stands for the node that has it in its name. */
+/** A bare number suggests the node with that suffix. */
 function meant(name: string, names: readonly string[]): string | undefined {
   const numbered = /^\d+$/.test(name) ? names.find((one) => one.endsWith(`-${name}`)) : undefined;
   return numbered === undefined ? didYouMean(name, names) : `did you mean ${numbered}?`;

@@ -1,4 +1,4 @@
-/** From settings to the nodes of a world: who they are, what they are built of, when they boot, what they sense. */
+/** Builds the nodes of a network: names, hardware, boot times, clocks and sensors. */
 
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { deriveKey, type Key, keyOf, uniform } from "../../../sim/base/chance.ts";
@@ -7,16 +7,15 @@ import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Equipment } from "./equipment.ts";
 import { building } from "./setup-error.ts";
 
-/** The settings that decide over the nodes. */
 export interface NodeSettings {
   readonly seed: string;
-  /** Of what the sensors sense; left out: the same. */
+  /** Seed of the sensor data. Default: `seed`. */
   readonly dataSeed?: string;
   readonly bootSpreadUs: number;
   readonly clockDriftPpm: number;
   readonly samplingPhase: "random" | "aligned";
   readonly durationUs: number;
-  /** By the name of a copy, the node whose readings it has, turned in time; left out: there are none. */
+  /** Maps a copied node to the original whose readings it replays with a time offset. */
   readonly originals?: ReadonlyMap<string, string>;
 }
 
@@ -24,18 +23,18 @@ export interface NodeSettings {
 export interface Vertex {
   readonly name: string;
   readonly isGateway: boolean;
-  /** Whether it has no battery; left out: only where it is a gateway. */
+  /** Whether it has no battery. Default: true only for gateways. */
   readonly isOnMains?: boolean;
-  /** Whether it relays for no other; left out: it may. */
+  /** Whether it never relays. Default: false. */
   readonly isLeaf?: boolean;
-  /** Places of its groups in the settings, ascending; left out: it is in none. */
+  /** Its group indices, ascending. */
   readonly groups?: readonly number[];
 }
 
 /**
- * The nodes, in the order of the vertices. Boot time, clock and sampling phase are drawn by name. A node samples from its
- * boot on: its first sample is taken after boot plus phase, so that no series loses its beginning.
- * @param equipmentOf tells what a node is built of, by its groups
+ * Builds the nodes in vertex order. Boot time, clock drift and sampling phase are drawn by name. A series starts at boot plus phase, so
+ * that none loses its beginning.
+ * @param equipmentOf returns a node's hardware for its groups
  */
 export function buildNodes(
   vertices: readonly Vertex[],
@@ -48,7 +47,7 @@ export function buildNodes(
   const sensorKey = keyOf(settings.dataSeed ?? settings.seed, "sensor");
   const phaseKey = keyOf(settings.seed, "sensor-phase");
   let sensing = 0;
-  // Leaves are put in where others relay already: while their parents are still down, they would spend years of life on calling them.
+  // Relays boot first: leaves would otherwise spend years of lifetime calling parents that are still down.
   const hasLeaves = vertices.some(({ isLeaf }) => isLeaf);
   return vertices.map(({ name, isGateway, isOnMains = isGateway, isLeaf = false, groups = [] }) => {
     const { board, accelerator, parts, awake, battery, panel } = equipmentOf(groups);
@@ -81,12 +80,12 @@ export function buildNodes(
   });
 }
 
-/** By how much a copy of a node is behind it, so that the two do not march in step: anything up to the log's length, µs. */
+/** A random offset within the log's length, so that a copy is not in phase with its original. */
 function turnOf(key: Key, { durationUs = 0 }: Sensor): number {
   return Math.floor(uniform(deriveKey(key, "copy"), 0) * durationUs);
 }
 
-/** How long a run must last for every node to take every sample of a series of this length, µs, in whole ms. */
+/** The run length, in whole ms, that lets every node take every sample of a series. */
 export function durationForSeries(seriesUs: number, periodUs: number, bootSpreadUs: number): number {
   return Math.ceil((seriesUs + periodUs + bootSpreadUs) / US_PER_MS + 1) * US_PER_MS;
 }

@@ -1,4 +1,4 @@
-/** From the settings of a protocol to what is put into a built world. */
+/** Builds a protocol from its settings for a built network. */
 
 import { acceleratorCatalogue } from "../../../models/accelerator/catalogue.ts";
 import type { Encoder } from "../../../sim/base/encoder.ts";
@@ -19,20 +19,20 @@ import { rangeWarnings } from "./range-check.ts";
 import { building, SetupError } from "./setup-error.ts";
 import type { BuiltWorld } from "./world.ts";
 
-/** One protocol of a scenario, ready to be put into the world. */
+/** One protocol of a scenario, ready to run. */
 export interface BuiltProtocol {
   readonly name: string;
   readonly kind: string;
   readonly protocol: EquippedProtocol;
   readonly notes: readonly string[];
-  /** What a reader of its results must know, each a sentence; the same one where protocols share an encoder. */
+  /** Protocols that share an encoder produce identical warnings about it. */
   readonly warnings: readonly string[];
   readonly signsOfLife: readonly SignOfLife[];
-  /** `undefined` where no language model runs. */
+  /** `undefined` unless a language model runs. */
   readonly answers?: AskedAnswers | undefined;
-  /** Encodes its samples, or `undefined` where it sends them as they are. */
+  /** `undefined` if samples are sent unencoded. */
   readonly encoder: BuiltEncoder | undefined;
-  /** What becomes different on the way, in the order of time. */
+  /** Mid-run changes, in time order. */
   readonly changes: readonly WorldChange[];
 }
 
@@ -43,10 +43,10 @@ interface BuiltEncoder {
 }
 
 /**
- * Builds one protocol for a world.
- * @param name in the settings; it decides nothing
- * @param settings those of the world's scenario, or of another whose world is the same
- * @throws SetupError where its settings do not fit the world
+ * Builds one protocol.
+ * @param name its key in the settings, which does not affect behaviour
+ * @param settings of this scenario, or of another with the same network
+ * @throws SetupError if its settings do not fit the network
  */
 export function buildProtocol(
   built: BuiltWorld,
@@ -59,7 +59,7 @@ export function buildProtocol(
   const path = entry.encoder === undefined ? ["encoder"] : ["protocols", name, "encoder"];
   const encoder = encoderOf(entry.encoder ?? settings.encoder, built, path);
   const accelerator = redefinesAccelerator(ownNamed("protocol", entry.kind)?.model) ? undefined : entry.accelerator;
-  // The settings were decoded by this kind's own description.
+  // The settings were decoded with this kind's description.
   const acceleratorOn: EquippedProtocol["acceleratorOn"] =
     accelerator && ((board) => acceleratorCatalogue[accelerator.kind].build(accelerator as never, { board }));
   const nodes = building(["protocols", name, "accelerator"], () => withAccelerator(built.world.nodes, acceleratorOn));
@@ -117,7 +117,10 @@ function withoutTexts(name: string, kind: string): SetupError {
   );
 }
 
-/** What the encoder makes of the samples. @throws SetupError where it sees nothing */
+/**
+ * Warns about samples outside the encoder's range.
+ * @throws SetupError if all are
+ */
 function encoderWarnings({ sampled, context }: BuiltWorld, built: BuiltEncoder | undefined): readonly string[] {
   const range = built?.encoder.range;
   if (built === undefined || range === undefined) return [];
@@ -143,10 +146,10 @@ function aboutBackend({ backend }: Encoder): Pick<BuiltProtocol, "notes" | "warn
   };
 }
 
-/** Letters that no English word has but by loan: one text in so many with them is no accident. Own choice. */
+/** Non-English letters in more than one text in this many suggest another language. Our choice. */
 const ONE_IN = 20;
 
-/** Which language the encoder knows, and that texts seem to be in another one. */
+/** Notes the encoder's language, and warns if the texts seem to be in another. */
 export function aboutLanguage(
   { language }: Pick<Encoder, "language">,
   { texts }: Pick<TextTable, "texts">,
@@ -161,17 +164,17 @@ export function aboutLanguage(
 
 /** At this threshold, the sentence encoder missed one of 284 faults in `scenarios/machine-messages.yaml`. */
 const USE_LITE_THRESHOLD = 0.45;
-/** Texts looked at, at most: 20,000 pairs. Own choice. */
+/** Maximum texts compared: 20,000 pairs. Our choice. */
 const TEXTS_MAX = 200;
 
-/** An encoder's settings, as far as its distances depend on them, and the threshold that a protocol uses with it. */
+/** The encoder settings that affect distances, and the protocol's threshold. */
 interface ThresholdSetting {
   readonly kind: string;
   readonly form?: unknown;
   readonly threshold: unknown;
 }
 
-/** A warning where texts differ by more than the sentence encoder's usual threshold, and by less than the one set. */
+/** Warns if some texts differ by more than the sentence encoder's usual threshold but less than the configured one. */
 export function thresholdWarnings(
   name: string,
   { kind, form, threshold }: ThresholdSetting,

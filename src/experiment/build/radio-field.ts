@@ -1,4 +1,4 @@
-/** Where everyone stands in a network of radios, what weakens signals between them, and who is out of reach. */
+/** Places the nodes of a radio network, builds its path loss model, and checks for unreachable nodes. */
 
 import { type PathLoss, pathLosses } from "../../../models/channel/path-loss.ts";
 import { placements } from "../../../models/placement/catalogue.ts";
@@ -11,22 +11,21 @@ import { namesOfGateways } from "./gateways.ts";
 import type { NetworkPlan } from "./network.ts";
 import { building, SetupError } from "./setup-error.ts";
 
-/** Names that a sentence lists before it breaks off. */
+/** Maximum names listed in a warning. */
 const NAMES_SHOWN = 5;
 
-/** What a field of radios is made of. */
 export interface FieldDemand {
   readonly seed: string;
   /** Names of the sensing nodes. */
   readonly names: readonly string[];
   readonly gateways: number;
-  /** Left out: gateways are called as usual. */
+  /** If omitted, the default names. */
   readonly gatewayNames?: readonly string[] | undefined;
-  /** The text of a file that the placement names. */
+  /** Reads a file that the placement names. */
   readonly text: (path: string) => string;
-  /** A placement's kind, its own settings beside it. */
+  /** A placement's kind together with its settings. */
   readonly placement: { readonly kind: keyof typeof placements };
-  /** A path loss's kind, its own settings beside it. */
+  /** A path loss model's kind together with its settings. */
   readonly pathLoss: { readonly kind: keyof typeof pathLosses };
 }
 
@@ -36,7 +35,7 @@ export interface PlacedField {
   readonly pathLoss: PathLoss;
 }
 
-/** What to do about nodes out of reach, and the setting that has put them there. */
+/** Advice on unreachable nodes, and the setting responsible. */
 export interface LostAdvice {
   readonly path: readonly string[];
   readonly advice: string;
@@ -47,20 +46,23 @@ export const IN_A_FIELD: LostAdvice = {
   advice: "place them closer, raise radio.txPower, lower channel.pathLoss.exponent, or add gateways",
 };
 
-/** The same with what else helps these radios. */
+/** Placement advice with the radio's own hint added. */
 export function inFieldOf(radio: RadioChoice): LostAdvice {
   const more = radioNamed(radio.kind)?.moreReach?.(radio);
   return more === undefined ? IN_A_FIELD : { ...IN_A_FIELD, advice: `${more}, ${IN_A_FIELD.advice}` };
 }
 
-/** Where a topology decides who hears whom. */
+/** For connectivity given by a topology. */
 export const OVER_LINKS: LostAdvice = {
   path: ["topology"],
   advice:
     "add gateways (nodes.gateways) or links, which a measured topology may have missed; LoRaWAN devices and BLE beacons need a link to a gateway",
 };
 
-/** @throws SetupError where nodes cannot be placed */
+/**
+ * Places nodes and gateways.
+ * @throws SetupError if that is impossible
+ */
 export function placedField({ seed, names, gateways, placement, text, ...demand }: FieldDemand): PlacedField {
   const gatewayNames = demand.gatewayNames ?? namesOfGateways(gateways, names);
   const vertices = [
@@ -85,10 +87,9 @@ export function placedField({ seed, names, gateways, placement, text, ...demand 
 }
 
 /**
- * A field has dead spots: a node that reaches no gateway (or, where there is none, not the first node) over links that
- * mostly work is worth a warning. Where most are out of reach, the field is a mistake.
- * @param leaves 1 for each node that passes nothing on; left out: there are none
- * @throws SetupError where half of the nodes or more are out of reach
+ * Warns about nodes with no path of mostly working links to a gateway (or, without one, to the first node).
+ * @param leaves 1 per node that does not relay
+ * @throws SetupError if at least half of the nodes are unreachable
  */
 export function deadSpots(
   graph: Graph,
@@ -130,10 +131,7 @@ export function deadSpots(
 
 const { exponent: usualExponent } = pathLosses["log-distance"].parameters;
 
-/**
- * That hills and buildings are not modelled, where a file has the nodes' places and nobody says what lies between them.
- * Nodes that the scenario places are in a world of its own.
- */
+/** Warns that terrain is not modelled, if real positions from a file are used with the default path loss. */
 export function terrainWarnings({ nodes, channel, topology }: Settings): readonly string[] {
   if (topology !== undefined || nodes.placement?.kind !== "file" || channel === undefined) return [];
   const { exponent, shadowing } = channel.pathLoss;

@@ -1,4 +1,4 @@
-/** From settings to a network of radios. */
+/** Builds a radio network from the settings: received powers, roles and boards. */
 import type { LossModel } from "../../../models/link/link.ts";
 import { type Culling, rowsOfField } from "../../../sim/net/air/field.ts";
 import { mediumOf, planRadio, type RadioChoice } from "../../../sim/radio/media.ts";
@@ -10,32 +10,33 @@ import { buildLoss, type LossChoice, type NetworkPlan } from "./network.ts";
 import { deadSpots, type FieldDemand, inFieldOf, type LostAdvice, placedField } from "./radio-field.ts";
 import { building } from "./setup-error.ts";
 
-/** In fields of more nodes than this, links far below the noise are left out one by one and counted as mean noise. */
+/** Above this many nodes, links far below the noise floor are pruned and counted as mean noise. */
 const EVERY_LINK_NODES = 2000;
 
-/** The settings of radios, wherever they stand. */
+/** Radio settings that do not depend on positions. */
 export interface RadioSettings extends BoardSettings, RoleSettings {
-  /** A radio's kind, its own settings beside it. */
+  /** A radio's kind together with its settings. */
   readonly radio: RadioChoice;
   /** `channel.loss`; over a topology, `topology.link.loss` takes its place. */
   readonly loss: LossChoice;
-  /** How far the nodes' clocks may be off, ppm. */
   readonly clockTolerancePpm: number;
 }
 
-/** What the network has to hold. */
 export interface RadioDemand extends FieldDemand, RadioSettings {}
 
-/** Who is there, and who hears whom. */
+/** A site's nodes and the links between them. */
 interface HeardSite extends Pick<NetworkPlan, "vertices" | "positions"> {
-  /** What a {@link RadioSite} tells of powers, made for each. */
+  /** Creates the `rowsOf` of each {@link RadioSite}. */
   readonly rowsOfSite: () => RadioSite["rowsOf"];
   /** Frame loss in addition to noise and interference. */
   readonly loss: LossModel;
   readonly lost: LostAdvice;
 }
 
-/** @throws SetupError where nodes cannot be placed, or some cannot reach a gateway, or the radio's settings do not go together */
+/**
+ * Builds a network of placed radios.
+ * @throws SetupError if placement fails, too many nodes reach no gateway, or the radio's settings conflict
+ */
 export function buildRadio(demand: RadioDemand): NetworkPlan {
   const { vertices, positions, pathLoss } = placedField(demand);
   const rowsOf: RadioSite["rowsOf"] = ({ noiseDbm, faint, ...powers }) =>
@@ -51,8 +52,8 @@ export function buildRadio(demand: RadioDemand): NetworkPlan {
 }
 
 /**
- * The network of radios at a site. Who relays depends on who hears whom, that on the boards, and these on who relays, where relays or
- * leaves have boards of their own: relays are then added until every node reaches one with the board that it has.
+ * Plans the network at a site. Relays depend on connectivity, connectivity on boards, and boards may depend on roles, so relays are added
+ * until a fixed point is reached.
  * @throws SetupError as {@link buildRadio}
  */
 export function planSite(settings: RadioSettings, heard: HeardSite): NetworkPlan {
@@ -73,7 +74,7 @@ export function planSite(settings: RadioSettings, heard: HeardSite): NetworkPlan
   }
 }
 
-/** @param relays 1 for each node that is known to relay for others */
+/** @param relays 1 per node already known to relay */
 function planWith(
   settings: RadioSettings,
   { vertices, rowsOfSite, loss, lost }: HeardSite,

@@ -1,20 +1,20 @@
-/** Whether an encoder's range holds what the sensors read: samples beyond one end of it look alike. */
+/** Checks that an encoder's range covers the sensor readings; samples beyond either end all encode alike. */
 import { writtenDigits } from "../../../sim/base/digits.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { SetupError } from "./setup-error.ts";
 
-/** Samples looked at, at most: a share of 1 % is then known to 0.07 percentage points (one standard deviation). */
+/** Sample budget: estimates a 1 % share to 0.07 percentage points (one standard deviation). */
 const SAMPLES_MAX = 20_000;
-/** Share of samples outside the range from which the reader must know. Own choice. */
+/** Our choice. */
 const WORTH_A_WARNING = 0.01;
 
-/** Values that a run samples: all, or evenly spaced ones of them. */
+/** A run's sample values: all, or an evenly spaced subset. */
 export interface SampledValues {
   readonly values: Float64Array;
   readonly isComplete: boolean;
 }
 
-/** The values that the nodes sample from their boot to the end of the run, each node's in order, at most `most` of them. */
+/** Up to `most` of the values sampled between boot and the end of the run, by node and in order. */
 export function sampledValues(nodes: readonly NodeSpec[], most = SAMPLES_MAX): SampledValues {
   const total = nodes.reduce(
     (sum, { sensor, bootUs }) => sum + (sensor ? sensor.count - sensor.countBefore(bootUs) : 0),
@@ -44,18 +44,18 @@ export function sampledValues(nodes: readonly NodeSpec[], most = SAMPLES_MAX): S
   return { values, isComplete: step === 1 };
 }
 
-/** An encoder's range and where the scenario sets it. */
+/** An encoder's range and its setting. */
 export interface RangeSetting {
   readonly range: readonly [number, number];
-  /** Path of the setting, from the scenario's root. */
+  /** From the scenario root. */
   readonly path: readonly string[];
-  /** The unit of the sensor's values, where known. */
+  /** The sensor's unit, if known. */
   readonly unit: string | undefined;
 }
 
 /**
- * A warning where more than 1 % of the samples lie outside the range.
- * @throws SetupError where all do: such an encoder sees nothing
+ * Warns if over 1 % of the samples lie outside the range.
+ * @throws SetupError if all do
  */
 export function rangeWarnings({ values, isComplete }: SampledValues, { range, path, unit }: RangeSetting): string[] {
   const [low, high] = range;
@@ -90,10 +90,9 @@ function shortened(value: number): string {
   return String(Number(value.toPrecision(6)));
 }
 
-/** Samples looked at. */
 const AMONG = 100;
 
-/** A reading like most: of some samples the one whose text is of middle length, or `undefined` where nothing is sampled. */
+/** A typical reading: the sample of median printed length, or `undefined` if there is none. */
 export function usualValue(nodes: readonly NodeSpec[]): number | undefined {
   const lengthOf = (value: number) => String(writtenDigits(value)).length;
   const values = [...sampledValues(nodes, AMONG).values].filter(Number.isFinite);

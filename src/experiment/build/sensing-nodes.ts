@@ -3,16 +3,17 @@ import type { Sensor } from "../../../models/sensor/sensor.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "./setup-error.ts";
 
-/** The sensing nodes of a world. */
+/** The sensing nodes: numbered, or named by a log and copied if the scenario has more. */
 export interface SensingNodes {
   readonly names: readonly string[];
-  /** By the name of a copy, the log's node whose readings it has. */
+  /** Maps a copy's name to the log's node whose readings it replays. */
   readonly originals: ReadonlyMap<string, string>;
 }
 
 /**
- * @param site names that a file of places or links has; left out: there is none
- * @throws SetupError where there are fewer nodes than the log names
+ * Names the sensing nodes.
+ * @param site names from a placement or topology file, if any
+ * @throws SetupError if there are fewer nodes than the log has
  */
 export function sensingNodes(
   { count, prefix }: Settings["nodes"],
@@ -34,7 +35,7 @@ export function sensingNodes(
   return withCopies(nodeNames, count ?? nodeNames.length);
 }
 
-/** Copies are made in turn, "pump-2" the first of "pump", so that another one leaves all names as they are. */
+/** Copies round-robin ("pump-2" is the first copy of "pump"), so adding one changes no other name. */
 function withCopies(named: readonly string[], count: number): SensingNodes {
   const names = [...named];
   const originals = new Map<string, string>();
@@ -50,7 +51,7 @@ function withCopies(named: readonly string[], count: number): SensingNodes {
   return { names, originals };
 }
 
-/** What a reader of the results must know of copies, in sentences. */
+/** Describes the copied nodes. */
 export function copyAssumptions({ names, originals }: SensingNodes): string[] {
   if (originals.size === 0) return [];
   const [first] = originals;

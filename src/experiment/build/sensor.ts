@@ -1,4 +1,4 @@
-/** From settings to a sensor. It does not depend on the seed: worlds that follow one another can have the same one. */
+/** Builds a sensor from its settings. It is independent of the seed, so successive runs can share it. */
 
 import type { Sensor } from "../../../models/sensor/sensor.ts";
 import { knownCatalogues } from "../../scenario/known-catalogues.ts";
@@ -6,7 +6,7 @@ import type { Settings } from "../../scenario/resolved.ts";
 import type { FileTexts } from "./file-texts.ts";
 import { building } from "./setup-error.ts";
 
-/** A sensor that was built from files. */
+/** A sensor built from files. */
 interface FromFiles {
   /** JSON of its settings. */
   readonly settings: string;
@@ -14,17 +14,20 @@ interface FromFiles {
   readonly sensor: Sensor;
 }
 
-/** The one built last: to read a long log takes longer than to simulate a protocol on it. */
+/** One-entry cache: parsing a long log takes longer than simulating a protocol on it. */
 let latest: FromFiles | undefined;
 
-/** @throws SetupError where the settings, or the files that they name, cannot be used */
+/**
+ * Builds the sensor, or reuses the last one.
+ * @throws SetupError for invalid settings or files
+ */
 export function buildSensor(settings: Settings["sensor"], text: FileTexts): Sensor {
   const asked = JSON.stringify(settings);
   if (latest?.settings === asked) {
     const { texts: before, sensor } = latest;
     const texts = new Map([...before.keys()].map((path) => [path, text(path)]));
     if ([...before].every(([path, content]) => texts.get(path) === content)) {
-      latest = { settings: asked, texts, sensor }; // the older texts are let go: no log is in memory twice
+      latest = { settings: asked, texts, sensor }; // release the older texts, so that no log is in memory twice
       return sensor;
     }
   }

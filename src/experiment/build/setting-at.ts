@@ -1,13 +1,15 @@
-/** Looks a setting up by its path, in a scenario and in the description of scenarios at once. */
+/** Looks up a setting's declaration and value by path. */
 import type { Parameter, Parameters } from "../../../sim/base/parameters.ts";
 
-/** A setting as declared, and as a scenario has it. */
 export interface FoundSetting {
   readonly parameter: Parameter;
   readonly value: unknown;
 }
 
-/** `undefined` where the scenario does not have the setting. @param settings as read, with defaults */
+/**
+ * Returns `undefined` if the scenario lacks the setting.
+ * @param settings as read, with defaults
+ */
 export function settingAt(
   path: readonly string[],
   parameters: Parameters,

@@ -1,6 +1,6 @@
-/** The error for settings of a scenario from which no world can be built. */
+/** The error for scenario settings from which no network can be built. */
 
-/** A setting that cannot be satisfied. The path starts at the scenario's root. */
+/** A setting that cannot be satisfied. The path starts at the scenario root. */
 export class SetupError extends Error {
   override readonly name = "SetupError";
   readonly path: readonly (string | number)[];
@@ -17,7 +17,7 @@ export class SetupError extends Error {
   }
 }
 
-/** What models throw: the setting relative to their own group, and advice. Sensors tell found and expected apart. */
+/** An error from a model: a path relative to its own settings, and a hint. Sensors also give `found` and `expected`. */
 interface ModelError extends Error {
   readonly path: string | readonly string[];
   readonly hint: string | undefined;
@@ -25,7 +25,7 @@ interface ModelError extends Error {
   readonly expected?: string;
 }
 
-/** Does `build`, and turns what a model throws into a {@link SetupError} below `prefix`. Other errors pass. */
+/** Runs `build`, converting model errors to a {@link SetupError} under `prefix`. Other errors pass through. */
 export function building<T>(prefix: readonly (string | number)[], build: () => T): T {
   try {
     return build();

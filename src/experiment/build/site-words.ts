@@ -1,12 +1,11 @@
-/** Whom the file of a mesh has brought into the world, in a sentence for those who check a scenario. */
+/** Summarises the nodes and links read from a mesh file, for scenario validation. */
 import { mediumOf } from "../../../sim/radio/media.ts";
 import type { Settings } from "../../scenario/resolved.ts";
 import type { BuiltWorld } from "./world.ts";
 
-/** So many names are told one by one. */
 const NAMED = 6;
 
-/** `undefined` where the nodes are from no file. */
+/** Returns `undefined` if the nodes do not come from a file. */
 export function siteSentence({ nodes: own, topology }: Settings, { world }: BuiltWorld): string | undefined {
   const named = [topology, own.placement].find((one) => one?.kind === "file") as { readonly path: string } | undefined;
   if (named === undefined) return undefined;

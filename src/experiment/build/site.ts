@@ -1,4 +1,4 @@
-/** Who is there, where a file says so: the nodes of a placement or a topology, and which of them are gateways. */
+/** Reads node names from a placement or topology file, and determines which are gateways. */
 import { namesPlaced } from "../../../models/placement/file.ts";
 import { file, namesInFile } from "../../../models/topology/file.ts";
 import { largestPiece } from "../../../models/topology/graph.ts";
@@ -7,17 +7,16 @@ import { gatewayPlaces, usualGatewayNames } from "./gateways.ts";
 import { requireNode } from "./node-names.ts";
 import { building, SetupError } from "./setup-error.ts";
 
-/** The names that a file gives to nodes. */
 export interface Site {
-  /** Of the sensing nodes; `undefined`: they have names from elsewhere. */
+  /** Sensing nodes; `undefined` if they are named elsewhere. */
   readonly names: readonly string[] | undefined;
-  /** `undefined`: gateways are called as usual. */
+  /** `undefined`: the default names. */
   readonly gatewayNames: readonly string[] | undefined;
 }
 
 const NOWHERE: Site = { names: undefined, gatewayNames: undefined };
 
-/** Says which nodes of a file became gateways, where they are not called so. */
+/** Notes which of the file's nodes became gateways, unless their names show it. */
 export function siteAssumptions({ gatewayNames = [] }: Site): readonly string[] {
   if (gatewayNames.every((name) => /^gateway(-\d+)?$/u.test(name))) return [];
   const [verb, what] = gatewayNames.length === 1 ? ["is", "the gateway"] : ["are", "gateways"];
@@ -27,8 +26,9 @@ export function siteAssumptions({ gatewayNames = [] }: Site): readonly string[] 
 }
 
 /**
- * @param isNamed whether the nodes have names already: the file's then have to be the same
- * @throws SetupError where the file cannot be used
+ * Reads the names.
+ * @param isNamed whether the nodes already have names, which the file must then match
+ * @throws SetupError if the file is unusable
  */
 export function siteOf({ nodes, topology }: Settings, text: (path: string) => string, isNamed: boolean): Site {
   const { placement, gateways } = nodes;
@@ -56,7 +56,7 @@ function withoutGateways(names: readonly string[], gatewayNames: readonly string
   return { names: names.filter((name) => !chosen.has(name)), gatewayNames };
 }
 
-/** Those that the scenario names, or that are called as gateways are; `undefined` where there are none. */
+/** The gateways that the scenario lists, or nodes with default gateway names; `undefined` if neither. */
 function gatewaysAmong(
   names: readonly string[],
   asked: readonly string[] | undefined,

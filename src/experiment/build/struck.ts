@@ -7,21 +7,21 @@ import { mainRelay, routesIn } from "../common-faults/relay-loss.ts";
 import type { FaultSettings } from "../drawn-fault.ts";
 import { SetupError } from "./setup-error.ts";
 
-/** The world that faults strike. */
+/** The network into which faults are injected. */
 export interface Struck extends Pick<WorldSpec, "seed" | "durationUs" | "nodes" | "medium"> {
-  /** Where each node stands; `undefined` over a topology. */
+  /** `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
 }
 
 type Who = FaultSettings["who"];
 type Region = Exclude<Who, string | readonly string[]>;
 
-/** The draw of whether a share of nodes is rounded up; when a fault comes is the one before. */
+/** Index of the draw that rounds a fractional node count; draw 0 is the time. */
 const ROUNDING = 1;
 
 /**
- * Whom an entry may strike.
- * @throws SetupError where it names a place that there is not
+ * The nodes that an entry can affect.
+ * @throws SetupError for an invalid region
  */
 export function nodesOf(who: Who, world: Struck, entry: number): readonly number[] {
   const { nodes } = world;
@@ -42,7 +42,6 @@ export function nodesNamed(names: readonly string[], { nodes }: Pick<Struck, "no
   return nodes.flatMap(({ name }, node) => (named.has(name) ? [node] : []));
 }
 
-/** Whether it is a part of the network, not a node's name. */
 function isPart(who: string): boolean {
   return who === "relays" || who === "leaves" || who === "main-relay";
 }
@@ -51,7 +50,6 @@ function isList(who: Who): who is readonly string[] {
   return Array.isArray(who);
 }
 
-/** Whether a node stands in a place. */
 function isWithin(
   { near, within, x, y }: Region,
   { nodes, positions }: Struck,
@@ -84,7 +82,7 @@ function pointOf(point: readonly number[] | undefined): Position | undefined {
   return point && { x: point[0]!, y: point[1]! };
 }
 
-/** Those of the nodes that a strike hits. One more node in the network changes no other's luck. */
+/** Picks the affected nodes. Draws are keyed by name, so adding a node changes no other's draw. */
 export function picked(
   among: readonly number[],
   pick: FaultSettings["pick"],

@@ -1,4 +1,4 @@
-/** From a checked scenario to the world in which each of its protocols is run: the same for all of them. */
+/** Builds the `World` specification that all protocols of a validated scenario share. */
 
 import type { EncoderContext } from "../../../models/encoder/encoder-model.ts";
 import type { Position } from "../../../models/placement/placement.ts";
@@ -41,37 +41,37 @@ import { buildSensor } from "./sensor.ts";
 import { building, SetupError } from "./setup-error.ts";
 import { type Site, siteAssumptions, siteOf } from "./site.ts";
 
-/** Digest windows of one run at most (ten years of minutes): more would cost memory and tell nothing. */
+/** Maximum digest windows per run (ten years of minutes); more would only cost memory. */
 const WINDOWS_MAX = 5_300_000;
 
-/** A scenario's world, with all that protocols and their results need of it. It does not depend on the protocols. */
+/** A scenario's network with everything that protocols and results need. Independent of the protocols. */
 export interface BuiltWorld {
   readonly world: WorldSpec;
-  /** What goes wrong in it, as it was drawn; left out: nothing does. */
+  /** The injected faults as drawn, if any. */
   readonly faults?: readonly DrawnFault[];
-  /** The audience member that each node stands for, or −1. */
+  /** Each node's subscriber index, or −1. */
   readonly members: Int32Array;
-  /** By which rules, and whose beliefs are judged. */
+  /** Evaluation rules and the subscribers evaluated. */
   readonly audience: BuiltAudience;
-  /** What each node is to the others, where they are built in groups by that. */
+  /** Each node's role, if groups are defined by role. */
   readonly roles: readonly FirstBattery["among"][] | undefined;
-  /** Where each node stands; `undefined` over a topology. */
+  /** `undefined` with a topology. */
   readonly positions: readonly Position[] | undefined;
   readonly warnings: readonly string[];
-  /** The sensor's rules that decide the outcome, each a sentence. */
+  /** Modelling assumptions of the sensor and nodes. */
   readonly assumptions: readonly string[];
-  /** What protocols may know while they are built; each adds its encoder. */
+  /** The protocol build context; each protocol adds its encoder. */
   readonly context: Omit<ProtocolContext, "encoder">;
-  /** What encoders are built with. */
+  /** The encoder build context. */
   readonly encoding: EncoderContext;
-  /** What the nodes sample, or a part of it; looked at once, when it is first asked for. */
+  /** The sampled values, or a subset; computed on first use. */
   readonly sampled: () => SampledValues;
 }
 
 /**
- * Builds the world.
- * @param dataSeed the seed of the sensors' data, where it is another than the scenario's
- * @throws SetupError where settings cannot be satisfied together
+ * Builds the network, nodes and faults.
+ * @param dataSeed the seed of the sensor data, if not the scenario's
+ * @throws SetupError for inconsistent settings
  */
 export function buildWorld(scenario: Scenario, text: FileTexts, dataSeed = scenario.settings.seed): BuiltWorld {
   const { settings, sensorUnit } = scenario;
@@ -197,7 +197,7 @@ function contextOf(
   };
 }
 
-/** What the radio tells protocols of itself. */
+/** Radio properties exposed to protocols. */
 function toldOf(medium: MediumSpec): ToldProtocols | undefined {
   const told = radioNamed(medium.kind)?.toldProtocols?.(medium);
   const frameBytes = told?.lorawanFrameBytes;
@@ -234,7 +234,7 @@ function bootsFor({ radio }: Settings): boolean {
   return radio !== undefined && radioNamed(radio.kind)?.bootsForSamples?.(radio) === true;
 }
 
-/** Links along a graph, or radios at positions. */
+/** Links or radios over a topology, or radios at positions. */
 function planOf(settings: Settings, site: Site & SensingNodes, text: FileTexts): NetworkPlan {
   const { seed, topology, radio, channel } = settings;
   const { gateways, mains, relays, placement, board, currents, groups, clockDrift: clockTolerancePpm } = settings.nodes;
@@ -256,7 +256,7 @@ function planOf(settings: Settings, site: Site & SensingNodes, text: FileTexts):
   return buildRadio({ ...common, placement, pathLoss, loss, radio, ...radioNodes });
 }
 
-/** @throws SetupError where the warm-up leaves nothing to measure */
+/** @throws SetupError if the warm-up leaves nothing to measure */
 function warmupOf({ warmup = 0 }: Settings, durationUs: number): Pick<WorldSpec, "warmupUs"> {
   if (warmup < durationUs) return warmup === 0 ? {} : { warmupUs: warmup };
   throw new SetupError(

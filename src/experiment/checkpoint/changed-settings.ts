@@ -4,9 +4,8 @@ import type { Settings } from "../../scenario/resolved.ts";
 import { SetupError } from "../build/setup-error.ts";
 
 /**
- * Settings of protocols that take effect on a running node and on which nothing depends that is under way, or that was
- * agreed upon before: not the packing of vectors, the hops that messages may travel, the keep-alive that CONNECT told, the
- * sizes of memories that may be full.
+ * Protocol settings that can change on a running node, because nothing in flight or negotiated depends on them. This excludes vector
+ * packing, hop limits, the keep-alive sent in CONNECT, and the sizes of buffers that may be full.
  */
 export const CHANGEABLE = [
   "threshold",
@@ -22,23 +21,20 @@ export const CHANGEABLE = [
   "reconnectMax",
 ] as const;
 
-/** Paths of single settings. */
 export type SettingPath = readonly string[];
 
-/** What a run takes up. */
+/** What a fork changes. */
 export interface Changes {
-  /** Whether chance comes from another seed. */
   readonly seed: boolean;
-  /** Whether the sensors are others. */
   readonly sensor: boolean;
-  /** Names of protocols with other settings. */
+  /** Names of the protocols whose settings change. */
   readonly protocols: readonly string[];
 }
 
 /**
- * What differs between the settings before an instant of a run and after it.
- * @param readable the settings after it as people write them, for messages
- * @throws SetupError for the first setting that cannot change on the way
+ * Compares the settings before and after a fork.
+ * @param readable the new settings in scenario-file form, for messages
+ * @throws SetupError for the first setting that cannot change mid-run
  */
 export function changesBetween(before: Settings, after: Settings, readable: unknown = after): Changes {
   const paths = differingPaths(before, after).filter(([first]) => first !== "title");
@@ -50,7 +46,7 @@ export function changesBetween(before: Settings, after: Settings, readable: unkn
   };
 }
 
-/** Settings that are not the same in both, in the order of the first; single ones, not groups. */
+/** Paths of the leaf settings that differ, in the order of `before`. */
 export function differingPaths(before: unknown, after: unknown, path: SettingPath = []): SettingPath[] {
   if (!isGroup(before) || !isGroup(after)) return Object.is(before, after) ? [] : [path];
   const names = new Set([...Object.keys(before), ...Object.keys(after)]);
@@ -59,7 +55,7 @@ export function differingPaths(before: unknown, after: unknown, path: SettingPat
 
 function canChange([first, name, ...inner]: SettingPath, { protocols }: Settings): boolean {
   if (first === "protocols") {
-    // The user's own nodes are made again with the new settings.
+    // Nodes of user-defined protocols are recreated with the new settings.
     const own = ownNamed("protocol", protocols[name]?.kind);
     if (inner[0] === "accelerator") return redefinesAccelerator(own?.model);
     const isOwn = inner.length > 0 && own !== undefined;

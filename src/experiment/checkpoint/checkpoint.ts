@@ -1,11 +1,11 @@
 /**
- * A checkpoint: where a run stood at an instant, as little data. It holds what the run is made of and what could be observed
- * of it up to then (its digests), not its state: going on means running it again up to there, and making sure.
+ * Checkpoint format. A checkpoint stores a run's inputs and its digests up to a time, not its state: resuming replays the run to that time
+ * and verifies the digests.
  */
 import * as Result from "effect/Result";
 import * as Schema from "effect/Schema";
 
-/** A change after which older programs would misread a checkpoint makes it another number. */
+/** Increment when older versions would misread a checkpoint. */
 const FORMAT = 1;
 
 const time = Schema.Number.check(Schema.isInt(), Schema.isGreaterThanOrEqualTo(0));
@@ -15,13 +15,13 @@ const checkpointSchema = Schema.Struct({
   format: Schema.Literal(FORMAT),
   /** Of resonance-sim. */
   version: Schema.String,
-  /** The instant, µs of the run. */
+  /** Simulation time of the checkpoint. */
   atUs: time,
-  /** The settings of the run from each of these instants on, the first being 0: scenario files, complete. */
+  /** Complete scenario files, each valid from its time on; the first from 0. */
   history: Schema.Array(Schema.Struct({ fromUs: time, scenario: Schema.String })),
-  /** Files that they name, relative to the checkpoint's folder → SHA-256 of their bytes. */
+  /** SHA-256 of each input file, by path relative to the checkpoint's folder. */
   files: Schema.Record(Schema.String, Schema.String),
-  /** Protocol → digest of everything before the instant. */
+  /** Each protocol's digest of everything before `atUs`. */
   digests: Schema.Record(Schema.String, Schema.String),
 });
 
@@ -29,10 +29,10 @@ export type Checkpoint = typeof checkpointSchema.Type;
 
 const decode = Schema.decodeUnknownResult(checkpointSchema, { errors: "first", onExcessProperty: "ignore" });
 
-/** A checkpoint that cannot be read, or with which a run does not agree. */
+/** A checkpoint is unreadable, or a run does not match it. */
 export class CheckpointError extends Error {
   override readonly name = "CheckpointError";
-  /** Whether the run is another one now; else the checkpoint itself is wrong. */
+  /** True if the run differs; false if the checkpoint is invalid. */
   readonly isDrift: boolean;
 
   constructor(message: string, isDrift: boolean) {
@@ -41,14 +41,14 @@ export class CheckpointError extends Error {
   }
 }
 
-/** A checkpoint as a document. */
+/** Serialises a checkpoint. */
 export function checkpointDocument(checkpoint: Omit<Checkpoint, "kind" | "format">): string {
   return `${JSON.stringify({ kind: "checkpoint", format: FORMAT, ...checkpoint }, undefined, 2)}\n`;
 }
 
 /**
- * A checkpoint from its document.
- * @param file what errors call it
+ * Parses a checkpoint.
+ * @param file names it in errors
  * @throws CheckpointError
  */
 export function checkpointFrom(document: string, file: string): Checkpoint {
@@ -73,7 +73,10 @@ export function checkpointFrom(document: string, file: string): Checkpoint {
   return decoded.success;
 }
 
-/** @throws CheckpointError where a protocol's digest at the checkpoint is not what it was */
+/**
+ * Compares a protocol's digest with the stored one.
+ * @throws CheckpointError if they differ
+ */
 export function verify(checkpoint: Checkpoint, protocol: string, digest: string, version: string): void {
   const stored = checkpoint.digests[protocol];
   if (stored === digest) return;

@@ -1,8 +1,7 @@
 /**
- * Forked runs, which change at an instant: with another seed, other sensors, or other settings of their protocols.
- *
- * Nothing is copied of a run's state. A fork is part of the world's description, so that a forked run is run from its
- * beginning like any other, and what happens before the instant is the same by construction.
+ * Forks: runs whose seed, sensors or protocol settings change at a given time.
+ * No state is copied. A fork is part of the run's description, so a forked run starts from time 0 like any other and is identical up to the
+ * fork by construction.
  */
 
 import type { Symbols } from "../../../sim/base/symbols.ts";
@@ -18,18 +17,18 @@ import { SetupError } from "../build/setup-error.ts";
 import { type Changes, changesBetween, differingPaths } from "./changed-settings.ts";
 import { splicedSeries } from "./spliced-series.ts";
 
-/** The settings from an instant on. */
+/** The settings from a given time on. */
 export interface Fork {
-  /** µs of the run, above 0. */
+  /** Simulation time, above 0. */
   readonly atUs: number;
-  /** Complete, like the scenario before. */
+  /** A complete scenario. */
   readonly scenario: Scenario;
 }
 
 /**
- * Builds a run with its forks, which come in the order of time.
- * @param text gives the text of each file that any of the scenarios names
- * @throws SetupError where settings cannot be satisfied together, or cannot change on the way
+ * Builds a run with its forks, given in time order.
+ * @param text reads the files that any of the scenarios names
+ * @throws SetupError for inconsistent settings, or ones that cannot change mid-run
  */
 export function buildForked(scenario: Scenario, text: FileTexts, forks: readonly Fork[]): Built {
   let built = build(scenario, text);
@@ -42,9 +41,9 @@ export function buildForked(scenario: Scenario, text: FileTexts, forks: readonly
 }
 
 interface Forking {
-  /** With which the run began. */
+  /** At the start of the run. */
   readonly scenario: Scenario;
-  /** The settings just before. */
+  /** Just before the fork. */
   readonly before: Scenario;
   readonly fork: Fork;
   readonly text: FileTexts;
@@ -69,7 +68,7 @@ function forkedOff(built: Built, forking: Forking): Built {
   };
 }
 
-/** @throws SetupError where an instant is not on the way of a run */
+/** @throws SetupError unless the time lies strictly within the run */
 export function checkInstant(atUs: number, durationUs: number): void {
   if (atUs > 0 && atUs < durationUs) return;
   const given = `more than the instant asked for, ${quantityText("time", atUs)}`;
@@ -81,7 +80,7 @@ export function checkInstant(atUs: number, durationUs: number): void {
   );
 }
 
-/** The nodes with what they sense from the instant on; when they sample was drawn at the beginning, and stays. */
+/** Splices in the new sensor data; the sampling times drawn at the start are kept. */
 function otherSensors({ world, audience, context }: Built, { scenario, fork, text }: Forking): NodeSpec[] {
   const { sensor, seed } = fork.scenario.settings;
   if (scenario.sensorUnit !== fork.scenario.sensorUnit) {
@@ -106,7 +105,10 @@ function otherSensors({ world, audience, context }: Built, { scenario, fork, tex
   });
 }
 
-/** Numbers stand for the same in the whole run, as encoders and receivers know them. @throws SetupError where they would not */
+/**
+ * Encoders and receivers need symbols to keep their meaning for the whole run.
+ * @throws SetupError if they would not
+ */
 function requireSameSymbols(before: Symbols, after: Symbols): void {
   const meaningOf = ({ texts, quantities }: Symbols) => JSON.stringify([texts?.texts, quantities?.all]);
   if (meaningOf(before) === meaningOf(after)) return;
@@ -116,7 +118,7 @@ function requireSameSymbols(before: Symbols, after: Symbols): void {
   throw new SetupError(["sensor"], found === expected ? `other ${found}` : found, `the ${expected} of the beginning`);
 }
 
-/** Protocols with what each takes up at the instant. An encoder is what it was at the beginning. */
+/** Adds the fork's change to each protocol. Encoders do not change. */
 function otherProtocols(built: Built, changes: Changes, { scenario, fork }: Forking): readonly BuiltProtocol[] {
   const { atUs } = fork;
   const { seed, protocols } = fork.scenario.settings;
@@ -132,7 +134,6 @@ function otherProtocols(built: Built, changes: Changes, { scenario, fork }: Fork
   });
 }
 
-/** What a reader of the results must know. */
 function sentencesOf(before: Settings, { atUs, scenario }: Fork): string[] {
   const paths = differingPaths(before, scenario.settings).filter(([first]) => first !== "title");
   if (paths.length === 0) return [];

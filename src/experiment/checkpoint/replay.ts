@@ -1,11 +1,11 @@
-/** Runs again only as far as digests need: no metrics, no tables. */
+/** Replays a run for its digests only, without metrics or tables. */
 import { World } from "../../../sim/world.ts";
 import type { Built } from "../build/build.ts";
 import { inSlices, SLICES } from "../slices.ts";
 
 /**
- * The digest of each protocol over everything before an instant. Yields the share done.
- * @param untilUs µs of the run, at most its duration
+ * Computes each protocol's digest up to a time, yielding the fraction done.
+ * @param untilUs at most the run's duration
  */
 export function* replay(built: Built, untilUs: number): Generator<number, { readonly [protocol: string]: string }> {
   const digests: [string, string][] = [];

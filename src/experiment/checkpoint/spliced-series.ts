@@ -1,11 +1,7 @@
 /** A sensor whose data change at an instant. */
 import type { SensorSeries, Subjects } from "../../../models/sensor/sensor.ts";
 
-/**
- * The samples that one series takes before an instant, then those that another takes from it on. Windows of alarm end and
- * begin with their series. Numbers stand for the same in both.
- * @param atUs µs of the run
- */
+/** Joins one series before `atUs` with another from then on. Alarm windows are cut at the joint. Both series must use the same symbols. */
 export function splicedSeries(before: SensorSeries, atUs: number, after: SensorSeries): SensorSeries {
   const cut = before.countBefore(atUs);
   const skipped = after.countBefore(atUs);
@@ -29,10 +25,10 @@ export function splicedSeries(before: SensorSeries, atUs: number, after: SensorS
   };
 }
 
-/** More subjects than any log has: numbers from here on are the second series'. */
+/** Above any log's subject count; the second series' subjects start here. */
 const SECOND = 2 ** 30;
 
-/** An event ends and begins with its series. Where one of the two knows no subjects, its texts are about nothing that matters. */
+/** Events are cut at the joint. A series without subjects has no events. */
 function splicedSubjects(
   before: Subjects | undefined,
   cut: number,
@@ -53,7 +49,7 @@ function splicedSubjects(
 
 type Windows = NonNullable<SensorSeries["windows"]>;
 
-/** Where one of the two knows no windows, there are none in its part. `undefined` where neither does. */
+/** A series without windows contributes none; `undefined` if neither has any. */
 function splicedWindows(
   before: Windows | undefined,
   atUs: number,

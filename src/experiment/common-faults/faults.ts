@@ -1,12 +1,12 @@
-/** The faults that people ask about first, at times that are drawn. */
+/** The common faults: gateway outage, jamming and relay loss, injected at drawn times. */
 import { keyOf, uniform } from "../../../sim/base/chance.ts";
 
 export type FaultName = "gateway" | "jam" | "relay";
 
-/** A fault as a scenario writes it, in one world or more. */
+/** A common fault in scenario form. */
 export interface CommonFault {
   readonly name: FaultName;
-  /** How often it strikes in a run. */
+  /** Occurrences per run. */
   readonly strikes: number;
   /** The scenario's `faults`. */
   readonly faults: readonly object[];
@@ -14,14 +14,14 @@ export interface CommonFault {
 
 interface Form {
   readonly name: FaultName;
-  /** How long it lasts, s; `undefined`: for good, so that it strikes once. */
+  /** `undefined`: permanent, so it occurs once. */
   readonly lastsS?: number;
-  /** Strikes are drawn one from each stretch of this length, s: long enough to recover before the next. */
+  /** One occurrence is drawn per interval of this length, long enough for recovery. */
   readonly everyS: number;
   readonly entries: readonly object[];
 }
 
-/** What is asked first comes first. Times between strikes: own choices. */
+/** In order of interest. The intervals are our choice. */
 const FORMS: readonly Form[] = [
   { name: "gateway", lastsS: 3600, everyS: 6 * 3600, entries: [{ kind: "down", who: "gateways" }] },
   {
@@ -36,21 +36,20 @@ const FORMS: readonly Form[] = [
   { name: "relay", everyS: 0, entries: [{ kind: "down", who: "main-relay" }] },
 ];
 
-/** Strikes in a run, so that people can read the scenario. Own choice. */
+/** Keeps the scenario readable. Our choice. */
 const STRIKES_MAX = 40;
-/** After the last strike every node has this time to be heard, s: twice the longest silence of `reporting`. */
+/** Time after the last fault for every node to be heard: twice the longest heartbeat interval of `reporting`. */
 const AFTER_S = 7200;
 
-/** Who is there to fail. */
+/** The parts of a network that can fail. */
 export interface Network {
   readonly gateways: number;
-  /** Whether any node passes on messages of others. */
   readonly hasRelays: boolean;
 }
 
 /**
- * The faults that fit into runs of this length. When they strike follows from the length alone: no alarm chooses it.
- * @param warmupS none strikes before its end
+ * The faults that fit into a run. Their times depend only on its length, not on any alarm.
+ * @param warmupS no fault occurs before this
  */
 export function commonFaults(durationS: number, { gateways, hasRelays }: Network, warmupS = 0): readonly CommonFault[] {
   return FORMS.flatMap(({ name, lastsS, everyS, entries }): readonly CommonFault[] => {
@@ -60,7 +59,7 @@ export function commonFaults(durationS: number, { gateways, hasRelays }: Network
     const strikes = lastsS === undefined ? 1 : Math.min(STRIKES_MAX, Math.max(1, Math.floor(spanS / everyS)));
     const key = keyOf(name, "faults");
     const times = Array.from({ length: strikes }, (_, i) => {
-      // The last minutes of a stretch are left free, so that a strike ends before the next begins.
+      // Leave room at the end of the interval, so that occurrences do not overlap.
       const freeS = spanS / strikes - (lastsS ?? 0);
       return Math.ceil(warmupS) + Math.floor((i * spanS) / strikes + uniform(key, i) * freeS);
     });

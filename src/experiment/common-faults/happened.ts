@@ -4,10 +4,10 @@ import type { DrawnFault } from "../drawn-fault.ts";
 import { clock } from "../explain/times.ts";
 import { listed } from "../explain/words.ts";
 
-/** More are only counted. Own choice. */
+/** Further faults are only counted. Our choice. */
 const SHOWN = 5;
 
-/** What is said of those that are struck: of one, and of several. */
+/** Verb phrases, singular and plural. */
 const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, several: string] } = {
   down: ["was down", "were down"],
   added: ["joined", "joined"],
@@ -24,7 +24,7 @@ const EFFECTS: { readonly [kind in DrawnFault["kind"]]: readonly [one: string, s
   clock: ["had a wrong clock", "had wrong clocks"],
 };
 
-/** "The gateway was down from 2:00:00 to 3:00:00 of the run."; the first few in the order of time. */
+/** Describes the first few faults in time order: "The gateway was down from 2:00:00 to 3:00:00 of the run." */
 export function whatHappened(faults: readonly DrawnFault[], durationS: number): readonly string[] {
   const inOrder = faults.map((fault) => ({ fault, atUs: writtenUs(fault.at) })).sort((a, b) => a.atUs - b.atUs);
   const told = inOrder.length > SHOWN + 1 ? inOrder.slice(0, SHOWN) : inOrder;

@@ -1,30 +1,36 @@
-/** What the loss of a relay means to the nodes behind it. */
+/** Analyses how the loss of a relay affects the nodes behind it. */
 import { etxTree, NO_PARENT } from "../../../sim/net/routing.ts";
 import { mediumOf } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 
-/** How much a network depends on single relays. */
+/** A network's dependence on single relays. */
 export interface RelayLoss {
-  /** Nodes through which the routes of others lead. */
+  /** Nodes that route for others. */
   readonly relays: number;
-  /** Of these, those without which some node has no way to a gateway at all. */
+  /** Relays whose loss disconnects some node from all gateways. */
   readonly vital: number;
-  /** Nodes whose routes lead through the relay on which most depend. */
+  /** Nodes routed through the main relay. */
   readonly behind: number;
-  /** Of these, those that have no other way. */
+  /** Of these, the nodes with no alternative path. */
   readonly stranded: number;
-  /** Whether the others find theirs in the simulation (`routing: rpl`); else routes stay as they are. */
+  /** Whether the simulation repairs routes (`routing: rpl`). */
   readonly isRepaired: boolean;
 }
 
-/** How many nodes' routes lead through each node. @param parents the next hop of each */
+/**
+ * The number of nodes routed through each node.
+ * @param parents each node's next hop
+ */
 function behindEach(parents: Int32Array): Int32Array {
   const behind = new Int32Array(parents.length);
   for (const first of parents) for (let at = first; at !== NO_PARENT; at = parents[at]!) behind[at]!++;
   return behind;
 }
 
-/** The relay on which most nodes depend, the first of several; none where nobody relays. @param parents the next hop of each node */
+/**
+ * The first relay with the most descendants; empty if no node relays.
+ * @param parents each node's next hop
+ */
 export function mainRelay(parents: Int32Array, isGateway: (node: number) => boolean): readonly number[] {
   const behind = behindEach(parents).map((count, node) => (isGateway(node) ? 0 : count));
   const most = behind.reduce((most, count) => Math.max(most, count), 0);
@@ -35,14 +41,14 @@ export function gatewaysIn({ nodes }: Pick<WorldSpec, "nodes">): number {
   return nodes.filter(({ isGateway }) => isGateway).length;
 }
 
-/** The next hop of each node towards a gateway, and the same `without` one node. */
+/** Each node's next hop towards a gateway, and the same `without` one node. */
 export function routesIn({ nodes, medium }: Pick<WorldSpec, "nodes" | "medium">) {
   const { graph, meanLoss } = mediumOf(medium).reachability();
   const gateways = nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : []));
   const isLeaf = Uint8Array.from(nodes, (node) => (node.isLeaf === true ? 1 : 0));
   const without = (gone: number) => {
     const others = gateways.filter((node) => node !== gone);
-    // Through what is gone no way leads, as through a leaf.
+    // Treat the removed node as a leaf.
     return etxTree(graph, others, meanLoss, isLeaf.with(gone, 1));
   };
   return { parents: etxTree(graph, gateways, meanLoss, isLeaf), without };

@@ -1,38 +1,38 @@
-/** What common faults do to protocols: plain data, which is kept with the results that it rests on. */
+/** The impact of common faults on protocols, as plain data stored with the results. */
 import type { FaultName } from "./faults.ts";
 import type { RelayLoss } from "./relay-loss.ts";
 
-/** Over all worlds that were simulated with the fault. */
+/** One fault's impact over all seeds. */
 export interface Harm {
-  /** How often the fault struck. */
+  /** Number of occurrences. */
   readonly strikes: number;
-  /** Alarms that were missed with the fault alone; `undefined` where nothing says what an alarm is. */
+  /** Alarms missed only with the fault; `undefined` without an alarm rule. */
   readonly missed: number | undefined;
-  /** Alarms noticed later than any without it; `undefined` where alarms cannot be told apart. */
+  /** Alarms detected later than any without the fault; `undefined` if alarms cannot be matched. */
   readonly late: number | undefined;
-  /** From the end of a strike until every node was heard again, s, at worst; `undefined`: not all were, or it is not known. */
+  /** Worst time from a fault's end until every node was heard again; `undefined` if some never were, or if unknown. */
   readonly heardAgainS: number | undefined;
-  /** Nodes that were not heard again, in the worst world; `undefined` where that is not known. */
+  /** Nodes never heard again, in the worst run; `undefined` if unknown. */
   readonly unheard: number | undefined;
-  /** How long a strike takes as much energy as the network does without it, s; less than none where nodes that are down save more. */
+  /** Energy per occurrence, in seconds of fault-free operation; negative if the outage saves more than it costs. */
   readonly energyS: number | undefined;
 }
 
 export interface HarmedProtocol {
-  /** The arm's. */
+  /** The arm's ID. */
   readonly id: string;
-  /** What answers call it. */
+  /** Display name. */
   readonly label: string;
-  /** By fault; what was not simulated is left out, and is not known. */
+  /** By fault; those not simulated are omitted. */
   readonly harms: { readonly [name in FaultName]?: Harm };
 }
 
 export interface FaultsTold {
-  /** The one that is recommended first. */
+  /** The recommended protocol comes first. */
   readonly protocols: readonly HarmedProtocol[];
-  /** How much the network depends on single relays, in the worst of a few worlds; left out where that is not known. */
+  /** Dependence on single relays, in the worst of a few seeds, if known. */
   readonly relayLoss?: RelayLoss;
   readonly nodes: number;
-  /** All of them fail together. */
+  /** All gateways fail together. */
   readonly gateways: number;
 }

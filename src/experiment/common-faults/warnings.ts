@@ -1,4 +1,4 @@
-/** What a reader must know of a run's faults: that a log hides what they do, and what they mean to battery lives. */
+/** Descriptions of a run's faults, and warnings on their interaction with logs and lifetimes. */
 
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { printQuantity, writtenUs } from "../../scenario/quantity.ts";
@@ -6,7 +6,10 @@ import type { Settings } from "../../scenario/resolved.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 import { clock } from "../explain/times.ts";
 
-/** Said of faults that last longer than the log's usual interval, and while which it has nothing of any node. @param periodUs that interval, in the run */
+/**
+ * Warns about faults longer than a sampling period during which the log has no readings.
+ * @param periodUs the sampling period in simulated time
+ */
 export function silentLogWarnings(
   faults: readonly DrawnFault[],
   { nodes, durationUs }: Pick<WorldSpec, "nodes" | "durationUs">,
@@ -28,8 +31,8 @@ export function silentLogWarnings(
 }
 
 /**
- * That lives are projected as if a run's faults came back; nothing where none passes, none is at a time that the scenario names (what
- * comes by chance comes as often as it should), or links cost no energy.
+ * Warns that lifetimes are projected as if the run's faults recurred. Applies only to temporary faults at fixed times (random ones occur at
+ * their true rate), and only with a radio.
  */
 export function lifeWarnings({ faults = [], radio, warmup = 0 }: Settings, durationUs: number): readonly string[] {
   const passes = faults.some(

@@ -1,4 +1,4 @@
-/** Collects what some nodes did in a span of a run, and the last that happened before it. */
+/** Collects selected nodes' observables in a time span, and the last few before it. */
 
 import { isSymbolic, type Symbols, sayingOf } from "../../../sim/base/symbols.ts";
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
@@ -7,9 +7,9 @@ import type { Observable } from "./observable.ts";
 import type { Side, Span } from "./side.ts";
 
 export class Collector implements Observer {
-  /** By node, in that node's own order. */
+  /** Per node, in order. */
   readonly within: readonly Observable[][];
-  /** The last before the span, of all these nodes, in the order in which they happened. */
+  /** The last before the span, over all selected nodes, in time order. */
   readonly before: Observable[] = [];
   private readonly names: readonly string[];
   private readonly symbols: Symbols;
@@ -19,9 +19,9 @@ export class Collector implements Observer {
   private readonly most: number;
 
   /**
-   * @param counted by node: whether it is of interest
-   * @param context how many to keep of what was before
-   * @param most how many to keep of each node
+   * @param counted per node: whether it is selected
+   * @param context how many earlier observables to keep
+   * @param most how many to keep per node
    */
   constructor(
     { names, symbols }: Pick<Side, "names" | "symbols">,

@@ -1,9 +1,8 @@
 /**
  * Finds the first observable in which two runs differ.
- *
- * Both are run through once, keeping a sum for each window of time. In the first window whose sums differ the search goes
- * on, window by window, until one holds few enough observables to be looked at one by one; so memory is bounded however long
- * the runs are. Only nodes that both have are compared: a node added elsewhere is not itself a difference.
+ * Both are run once with a checksum per time window. The first differing window is subdivided and re-run until it is small enough to
+ * compare directly, so memory is bounded for any run length. Only nodes common to both runs are compared: an added node is not itself a
+ * difference.
  */
 import { reported } from "../slices.ts";
 import { Collector } from "./collector.ts";
@@ -11,51 +10,49 @@ import { areSame, type Observable } from "./observable.ts";
 import type { Side, Span } from "./side.ts";
 import { WindowSums } from "./sums.ts";
 
-/** What of one protocol differs. */
+/** The comparison of one protocol. */
 export interface Comparison {
-  /** Of the first and of the second run. */
   readonly digests: Pair<string>;
-  /** Names of nodes that only one of the runs has. */
+  /** Nodes present in only one run. */
   readonly only: Pair<readonly string[]>;
-  /** The nodes of both that did not do the same throughout, in the order of the first run. */
+  /** Common nodes that behaved differently, in the first run's order. */
   readonly nodes: readonly string[];
-  /** `undefined` where all nodes that both have do the same. */
+  /** `undefined` if all common nodes behaved alike. */
   readonly first: FirstDifference | undefined;
 }
 
-/** Something of the first run, and of the second. */
+/** A value for the first run and one for the second. */
 export type Pair<T> = readonly [T, T];
 
-/** Where two runs part. */
+/** Where two runs diverge. */
 export interface FirstDifference {
   readonly atUs: number;
   readonly node: string;
-  /** What comes at this place of the node's course; `undefined` where nothing more comes in that run. */
+  /** The node's observable in each run; `undefined` if it has no more. */
   readonly here: Pair<Observable | undefined>;
-  /** What comes next at the node. */
+  /** The node's following observables. */
   readonly next: Pair<readonly Observable[]>;
-  /** The last that happened before, at any node, the same in both. */
+  /** The preceding observables at any node, equal in both runs. */
   readonly before: readonly Observable[];
 }
 
-/** How far to look, and how much to show. */
 export interface CompareOptions {
-  /** How many observables to show before the difference. */
+  /** Observables to show before the difference. */
   readonly context: number;
-  /** What happened before this instant is not compared; left out: all is. */
+  /** Start of the comparison. Default: 0. */
   readonly fromUs?: number | undefined;
-  /** Windows in which a span is looked at. */
+  /** Windows per search step. */
   readonly windows?: number;
-  /** A window with no more observables is looked at one by one. */
+  /** A window with at most this many observables is compared directly. */
   readonly few?: number;
 }
 
 const WINDOWS = 4096;
 const FEW = 20_000;
-/** How many observables to show after the difference. */
+/** Observables to show after the difference. */
 const NEXT = 3;
 
-/** Yields the share done, roughly: how often the runs are repeated shows as it goes. */
+/** Compares two runs, yielding approximate progress: the number of re-runs is not known in advance. */
 export function* compare(a: Side, b: Side, options: CompareOptions): Generator<number, Comparison> {
   const { windows = WINDOWS, few = FEW, fromUs = 0 } = options;
   const sides = [a, b] as const;
@@ -93,7 +90,7 @@ export function* compare(a: Side, b: Side, options: CompareOptions): Generator<n
   return { ...common, first: first && (yield* completed(first, sides, span.toUs)) };
 }
 
-/** The difference with what comes later where a run has nothing more to show within the span. */
+/** Adds observables from beyond the span if it has too few after the difference. */
 function* completed(first: FirstDifference, sides: Pair<Side>, fromUs: number): Generator<number, FirstDifference> {
   const courses: (readonly Observable[])[] = [];
   for (const i of [0, 1] as const) {
@@ -105,7 +102,7 @@ function* completed(first: FirstDifference, sides: Pair<Side>, fromUs: number): 
   return { ...first, here: [a[0], b[0]], next: [a.slice(1), b.slice(1)] };
 }
 
-/** The next things that a node does from an instant on. */
+/** A node's next observables from `fromUs` on. */
 function* later(side: Side, name: string, fromUs: number, count: number): Generator<number, readonly Observable[]> {
   const node = side.names.indexOf(name);
   const counted = side.names.map((other) => other === name);
@@ -140,7 +137,7 @@ function firstDifferingWindow([{ digest: a }, { digest: b }]: Pair<WindowSums>):
   return undefined;
 }
 
-/** The first difference within the span, by time and then by the nodes' order in the first run. */
+/** The first difference in the span, by time and then by the first run's node order. */
 function firstDifference([a, b]: Pair<Side>, seen: Pair<Collector>, context: number): FirstDifference | undefined {
   const places = new Map(b.names.map((name, node) => [name, node]));
   let first: FirstDifference | undefined;
@@ -153,7 +150,6 @@ function firstDifference([a, b]: Pair<Side>, seen: Pair<Collector>, context: num
   return first && { ...first, before: contextOf(a, seen[0], first, context) };
 }
 
-/** Where two courses of one node part. */
 function differenceOf(node: string, [a, b]: Pair<readonly Observable[]>): FirstDifference | undefined {
   const shorter = Math.min(a.length, b.length);
   let at = 0;
@@ -164,7 +160,7 @@ function differenceOf(node: string, [a, b]: Pair<readonly Observable[]>): FirstD
   return { atUs, node, here: [a[at], b[at]], next: [next(a), next(b)], before: [] };
 }
 
-/** What happened last before a difference: everything earlier, and at its instant the same node's own. */
+/** The observables before a difference: all earlier ones, and the same node's at that instant. */
 function contextOf(
   { names }: Side,
   { within, before }: Collector,

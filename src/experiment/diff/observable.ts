@@ -1,22 +1,20 @@
-/** What can be observed of a run, in a form that two runs can be compared by, whatever their seeds and nodes. */
+/** Observable events of a run, in a form that is comparable across seeds and node sets. */
 
 interface Seen {
-  /** µs of the run. */
   readonly atUs: number;
-  /** The node that it concerns. */
   readonly node: string;
 }
 
-/** One observable: exactly what the digest absorbs of it. */
+/** One observable, with exactly the fields that the digest covers. */
 export type Observable =
   | (Seen & { readonly what: "boot" | "death" })
   | (Seen & {
       readonly what: "frame on air";
-      /** The addressee; `null`: all in range. */
+      /** The destination; `null` for broadcast. */
       readonly to: string | null;
-      /** With the headers of every layer. */
+      /** Including all headers. */
       readonly onAirBytes: number;
-      /** What the link carries; empty for an acknowledgement. */
+      /** The link-layer payload; empty for an acknowledgement. */
       readonly frame: Uint8Array;
     })
   | (Seen & { readonly what: "copies on air"; readonly copies: number; readonly airtimeUs: number })
@@ -25,21 +23,21 @@ export type Observable =
       readonly what: "delivery";
       readonly origin: string;
       readonly timestampMs: number;
-      /** `null` where the receiver cannot tell one. */
+      /** `null` if the message carries no value. */
       readonly value: number | null;
-      /** Where values stand for texts, or several quantities: the number, and what it says. */
+      /** For texts and multi-quantity samples: the symbol's number and its text. */
       readonly number?: number;
       readonly said?: string;
       readonly hops: number;
     });
 
-/** An observable as plain data; a frame's bytes are hexadecimal. */
+/** An observable as plain data, with frame bytes in hex. */
 export function observableDocument(observable: Observable): { readonly [name: string]: string | number | null } {
   if (observable.what !== "frame on air") return { ...observable };
   return { ...observable, frame: Buffer.from(observable.frame).toString("hex") };
 }
 
-/** Whether two observables are the same in every respect; 0 and −0 are not. */
+/** Exact equality; 0 and −0 differ. */
 export function areSame(a: Observable, b: Observable): boolean {
   const [one, other] = [observableDocument(a), observableDocument(b)];
   return a.what === b.what && Object.keys(one).every((name) => Object.is(one[name], other[name]));

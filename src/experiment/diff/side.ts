@@ -1,4 +1,4 @@
-/** One of two runs that are compared: a protocol in its world, run as often and as far as the search needs. */
+/** One of the two runs compared, which the search can repeat up to any time. */
 
 import type { Symbols } from "../../../sim/base/symbols.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -7,7 +7,7 @@ import type { Built } from "../build/build.ts";
 import type { BuiltProtocol } from "../build/protocol.ts";
 import { inSlices, SLICES } from "../slices.ts";
 
-/** A part of a run, µs: from `fromUs` on, before `toUs`. */
+/** The interval [`fromUs`, `toUs`). */
 export interface Span {
   readonly fromUs: number;
   readonly toUs: number;
@@ -16,7 +16,7 @@ export interface Span {
 export class Side {
   readonly names: readonly string[];
   readonly durationUs: number;
-  /** What values stand for. */
+  /** Meanings of symbolic values. */
   readonly symbols: Symbols;
   private readonly built: Built;
   private readonly one: BuiltProtocol;
@@ -30,8 +30,8 @@ export class Side {
   }
 
   /**
-   * Runs from the beginning to an instant, or to its end where that is earlier; yields the share done, gives the digest.
-   * @param isEnough where given, whether to stop before
+   * Runs from the start to `toUs` or the end, yielding the fraction done and returning the digest.
+   * @param isEnough stops the run early
    */
   *run(observer: Observer, toUs: number, isEnough?: () => boolean): Generator<number, string> {
     const world = new World(this.built.world, this.one.protocol, [observer], this.one.changes);

@@ -8,21 +8,21 @@ import type { Observer } from "../../../sim/observer.ts";
 import { Watch } from "../../../sim/watch.ts";
 import type { Span } from "./side.ts";
 
-/** Any key does, as long as it is the same for every run: nodes are told apart by name, whatever the seed. */
+/** Any fixed key will do: nodes are identified by name, independent of the seed. */
 const COMMON_KEY = { k0: 0x64696666, k1: 0x6e6f6465 };
 
-/** The digest's own chains and windows, of these nodes and this span alone, under keys that do not depend on the seed. */
+/** A digest per time window, restricted to selected nodes and one span, with seed-independent keys. */
 export class WindowSums implements Observer {
   readonly digest: Digest;
   readonly windowUs: number;
-  /** Observables by window. */
+  /** Observables per window. */
   readonly counts: Float64Array;
   private readonly clock = { nowUs: 0 };
   private readonly watch: Watch;
   private readonly counted: readonly boolean[];
   private readonly span: Span;
 
-  /** @param counted by node: whether what it does is part of the sums */
+  /** @param counted per node: whether it is included */
   constructor(names: readonly string[], counted: readonly boolean[], span: Span, windows: number) {
     const keys = new Keys(names.length, (node) => deriveKey(COMMON_KEY, names[node]));
     const lengthUs = span.toUs - span.fromUs;
@@ -40,7 +40,6 @@ export class WindowSums implements Observer {
     );
   }
 
-  /** The span of a window. */
   spanOf(window: number): Span {
     const fromUs = this.span.fromUs + window * this.windowUs;
     return { fromUs, toUs: Math.min(this.span.toUs, fromUs + this.windowUs) };

@@ -1,4 +1,4 @@
-/** Observables in plain words; a frame's bytes by layer, as far as they can be told. */
+/** Formats observables as text, dissecting frames by layer where possible. */
 
 import { quotedText } from "../../../sim/base/texts.ts";
 import { SixlowpanError } from "../../../sim/net/sixlowpan/error.ts";
@@ -12,7 +12,7 @@ import { lookAtEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { LAYERS, layersOf } from "../metrics/layers.ts";
 import type { Observable } from "./observable.ts";
 
-/** Bytes of a frame that are shown at most. */
+/** Maximum frame bytes shown. */
 const SHOWN_BYTES = 48;
 
 /** One observable, without its time and node: "frame to gateway, 45 B on air …". */
@@ -54,7 +54,7 @@ function frameWords({ to, onAirBytes, frame }: Extract<Observable, { what: "fram
   return frame.length === 0 ? head : `${head}: ${contentWords(frame)} [${hexOf(frame)}]`;
 }
 
-/** What is in a frame, layer by layer, until a layer cannot be told. */
+/** Dissects layer by layer until one cannot be parsed. */
 function contentWords(frame: Uint8Array): string {
   try {
     const fragment = parseFragment(frame);
@@ -78,7 +78,7 @@ function contentWords(frame: Uint8Array): string {
   }
 }
 
-/** A message of a node that sends datagrams. */
+/** A datagram's payload. */
 function messageWords(bytes: Uint8Array): string {
   const event = lookAtEvent(bytes);
   if (!(event instanceof EventError))
@@ -92,7 +92,7 @@ function messageWords(bytes: Uint8Array): string {
   }
 }
 
-/** MQTT packets that begin in a segment; streams may cut them anywhere. */
+/** MQTT packets that begin in a segment; a stream may split them anywhere. */
 function mqttWords(bytes: Uint8Array): string {
   const { packets } = new PacketDecoder().push(bytes);
   if (packets.length === 0) return `${bytes.length} B of the stream`;

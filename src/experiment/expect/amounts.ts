@@ -8,7 +8,7 @@ import type { MetricUnit } from "./named-metrics.ts";
 const NUMBER_AND_UNIT = /^([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d{1,2})?)\s*(\S*)$/iu;
 const J_PER_WH = 3600;
 
-/** Words of a unit, each with how much of the metric's own unit it is. */
+/** Unit symbols with their factors to the metric's unit. */
 type Words = { readonly [word: string]: readonly [times: number, per: number] };
 
 const PERCENT: Words = { "%": [1, 100], "‰": [1, 1000], percent: [1, 100] };
@@ -41,16 +41,16 @@ const WORDS: { readonly [unit in MetricUnit]: { readonly words: Words; readonly 
   "": { words: {}, example: "a number" },
 };
 
-/** A value as it is written. */
+/** A value with its unit as written. */
 export interface Amount {
   readonly amount: number;
   readonly unit: UnitWord;
 }
 
 /**
- * Reads a value for a metric.
- * @param isCounted whether it counts among others, so that a percentage is a share of them
- * @param saysUnit whether the metric's name says its unit, so that the value need not: `energyJ < 40`
+ * Parses a value for a metric.
+ * @param isCounted whether the metric is part of a total, so that a percentage is allowed
+ * @param saysUnit whether the metric's name includes its unit, so that the value need not: `energyJ < 40`
  */
 export function readAmount(
   text: string,

@@ -1,4 +1,4 @@
-/** What results say of expectations. */
+/** Checks a scenario's expectations against results. */
 import type { CheckedExpectation, FoundValue } from "./checked.ts";
 import type { Comparison, Expectation } from "./expectation.ts";
 import { type NamedMetric, RECOVERY, UNHEARD } from "./named-metrics.ts";
@@ -11,7 +11,7 @@ const HOLDS: { readonly [comparison in Comparison]: (value: number, limit: numbe
   "=": (value, limit) => value === limit,
 };
 
-/** What the metrics of one protocol in one world say. An expectation about a metric that is not known is not met. */
+/** Evaluates an expectation on one run's metrics. An unknown metric does not meet it. */
 export function found(expected: Expectation, metrics: object): FoundValue {
   const { metric, isShare, comparison, limit, unit } = expected;
   const usual = metric.paths.map((path) => numberAt(metrics, path)).find((one) => typeof one === "number");
@@ -23,12 +23,12 @@ export function found(expected: Expectation, metrics: object): FoundValue {
   if (value === undefined || isWithoutAny)
     return { isMet: false, value: null, why: whyUnknown(metric, metrics, among) };
   const own = isShare ? value / among! : value;
-  // In the metric's own unit, so that no rounding of the value decides.
+  // Compare in the metric's unit, to avoid rounding the value.
   const isMet = HOLDS[comparison](own, (limit * unit.times) / unit.per);
   return { isMet, value: (own * unit.per) / unit.times, ...(isAtWorst && { isAtWorst }) };
 }
 
-/** What a run says of all expectations; those about none of its protocols are left out. */
+/** Checks all expectations, omitting those that apply to none of the run's protocols. */
 export function checked(
   expectations: readonly Expectation[],
   protocols: { readonly [name: string]: { readonly metrics: object } },
@@ -43,7 +43,7 @@ export function checked(
   });
 }
 
-/** `null` where it is undefined, `undefined` where the result does not tell it. */
+/** `null` if the metric is undefined, `undefined` if the result lacks it. */
 function numberAt(metrics: object, path: string): number | null | undefined {
   let at: unknown = metrics;
   for (const step of path.split(".")) {

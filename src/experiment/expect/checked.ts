@@ -1,23 +1,23 @@
-/** What a run says of what its scenario expects. Plain data, kept with results. */
+/** Outcomes of a scenario's expectations, as plain data stored with the results. */
 
-/** What one protocol's run says of an expectation. */
+/** An expectation's outcome for one protocol. */
 export interface FoundValue {
   readonly isMet: boolean;
-  /** In the expectation's unit. `null` where it is not known, and `why` says the reason; in JSON also for what never ends. */
+  /** In the expectation's unit. `null` if unknown, with the reason in `why`; in JSON also for infinity. */
   readonly value: number | null;
   readonly why?: string;
-  /** The value is the low end of a range, which is what a lower limit asks for; left out where it is not. */
+  /** Present if the value is the worst-case end of a range, which a lower limit is checked against. */
   readonly isAtWorst?: true;
 }
 
-/** What a run says of an expectation. */
+/** An expectation's outcome for a run. */
 export interface CheckedExpectation {
-  /** As the scenario has it. */
+  /** As written in the scenario. */
   readonly text: string;
-  /** Whether it is, with every protocol that it is about. */
+  /** Whether every protocol that it applies to meets it. */
   readonly isMet: boolean;
   readonly limit: number;
-  /** Of the limit and the values: "%"; "" for numbers. */
+  /** Unit of the limit and values: "%", or "" for plain numbers. */
   readonly unit: string;
   readonly protocols: { readonly [name: string]: FoundValue };
 }

@@ -1,30 +1,29 @@
-/** What a scenario expects (`expect`), understood. */
 import type { NamedMetric } from "./named-metrics.ts";
 
 export type Comparison = "<" | "<=" | ">" | ">=" | "=";
 
-/** An amount of a unit is `amount × times / per` of the metric's own: two whole numbers, so that 1 % is 0.01 exactly. */
+/** A unit converts as `amount × times / per`; two integers make 1 % exactly 0.01. */
 export interface UnitWord {
   readonly word: string;
   readonly times: number;
   readonly per: number;
 }
 
-/** A sentence of `expect`, understood. */
+/** A parsed `expect` entry. */
 export interface Expectation {
-  /** As the scenario has it. */
+  /** As written in the scenario. */
   readonly text: string;
-  /** Names of the protocols that it is about; `undefined`: all. */
+  /** The protocols that it applies to; `undefined`: all. */
   readonly about: readonly string[] | undefined;
-  /** The sentence without them. */
+  /** The text without the protocol list. */
   readonly claim: string;
   readonly metric: NamedMetric;
-  /** Whether the number is compared as a share of all that it counts among. */
+  /** Whether the count is compared as a share of its total. */
   readonly isShare: boolean;
   readonly comparison: Comparison;
-  /** In the unit that the sentence has. */
+  /** In the unit written. */
   readonly limit: number;
   readonly unit: UnitWord;
-  /** In which share of the worlds of a sweep it has to hold. */
+  /** The fraction of a sweep's seeds in which it must hold. */
   readonly worlds: number;
 }

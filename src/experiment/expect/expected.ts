@@ -3,12 +3,12 @@ import type { Expectation } from "./expectation.ts";
 import { RECOVERY, UNHEARD } from "./named-metrics.ts";
 import { type ExpectationFault, readExpectation } from "./read.ts";
 
-/** A fault, and the place of its sentence in `expect`. */
+/** An error with the index of its `expect` entry. */
 export interface PlacedExpectationFault extends ExpectationFault {
   readonly index: number;
 }
 
-/** Everything wrong with what is expected of these protocols. */
+/** Validates all expectations against the scenario's protocols. */
 export function expectationFaults(
   texts: readonly string[] = [],
   protocols: readonly string[],
@@ -19,7 +19,7 @@ export function expectationFaults(
   });
 }
 
-/** The metrics that expectations read, by their names in a result. */
+/** The result metrics that the expectations need. */
 export function metricsRead(texts: readonly string[] = []): readonly string[] {
   const paths = understood(texts).flatMap(({ metric }) => [
     ...metric.paths,
@@ -30,7 +30,7 @@ export function metricsRead(texts: readonly string[] = []): readonly string[] {
   return [...new Set(paths.map((path) => path.split(".")[0]!))];
 }
 
-/** Sentences that were checked when their scenario was opened; those of a later version that this one does not understand are left out. */
+/** Parses entries that were validated earlier, skipping any from a later version that this one cannot parse. */
 export function understood(texts: readonly string[] = []): readonly Expectation[] {
   return texts.flatMap((text) => {
     const read = readExpectation(text);

@@ -1,21 +1,21 @@
-/** Metrics by the names that people know them by: those of `--json`, of tables, and of everyday speech. */
+/** Resolves metric names in expectations: JSON paths, table labels and everyday aliases. */
 import { METRICS, type MetricName } from "../metrics/catalogue.ts";
 import { METRIC_COLUMNS } from "../metrics/columns.ts";
 import type { MetricRow } from "../metrics/declaration.ts";
 
-/** The unit of a metric's numbers; `share` of what lies between 0 and 1, "" of counts and plain numbers. */
+/** A metric's unit: `share` for fractions from 0 to 1, "" for counts and plain numbers. */
 export type MetricUnit = "B" | "J" | "s" | "d" | "µs" | "share" | "";
 
-/** A number of a result. */
+/** A numeric metric of a result. */
 export interface NamedMetric {
-  /** Where it is in a result's metrics; of several places, the first that is known counts. */
+  /** Candidate paths in the metrics; the first with a value is used. */
   readonly paths: readonly string[];
   readonly unit: MetricUnit;
-  /** The metric with the whole of which this one is a part, so that expectations can ask for a share. */
+  /** The total that this metric is a part of, so that expectations can use percentages. */
   readonly among?: string;
-  /** The same were all that the scenario leaves open unfavourable: the other end of the range that answers tell. */
+  /** Its worst-case variant, with all unspecified settings unfavourable. */
   readonly atWorst?: string;
-  /** Why it is not known where there are none of them. */
+  /** Why it is unknown if the total is zero. */
   readonly withoutAny?: string;
 }
 
@@ -26,10 +26,10 @@ const MISSED_ALARMS: NamedMetric = {
   withoutAny: "no alarm happened",
 };
 export const RECOVERY: NamedMetric = { paths: ["recoveryS"], unit: "s" };
-/** Tells why a recovery is not known. */
+/** Explains an unknown recovery time. */
 export const UNHEARD = "unheardAfterFaults";
 
-/** What answers, pages and people call them: own choice. */
+/** Names used in reports and in everyday speech. Our choice. */
 const SPOKEN: { readonly [name: string]: string | NamedMetric } = {
   missedAlarms: MISSED_ALARMS,
   "alarms missed": MISSED_ALARMS,
@@ -71,17 +71,17 @@ const FORMER_LABELS: { readonly [label: string]: string } = {
   "aligned after max": "alignmentS.max",
 };
 
-/** What people call metrics with several numbers, of which one has to be named. */
+/** A metric with several values, one of which must be chosen. */
 interface Several {
   readonly of: readonly string[];
 }
 
-/** The same for every way to write a name: "Missed alarms", "missedAlarms", "missed-alarms". */
+/** "Missed alarms", "missedAlarms" and "missed-alarms" are equivalent. */
 function plain(name: string): string {
   return name.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 }
 
-/** "latency" of "latencyS": people leave units out. */
+/** "latencyS" → "latency". */
 function withoutUnit(path: string): string {
   const [metric = "", ...part] = path.split(".");
   return [metric.replace(/(?:Days|Us|S|J)$/, ""), ...part].join(".");
@@ -120,12 +120,12 @@ for (const metric of Object.keys(METRICS) as MetricName[]) {
 }
 for (const [label, path] of Object.entries(FORMER_LABELS)) know(label, () => metricAt(path));
 
-/** What a name means; `undefined` where nothing is called so. */
+/** Looks up a metric by any of its names. */
 export function namedMetric(name: string): NamedMetric | Several | undefined {
   return KNOWN.get(plain(name))?.meant;
 }
 
-/** Every name, as one would write it. */
+/** All accepted names. */
 export function metricNames(): readonly string[] {
   return [...KNOWN.values()].map(({ name }) => name);
 }

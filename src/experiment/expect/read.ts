@@ -1,17 +1,16 @@
 /**
- * Reads what a scenario expects:
- *
- *     [PROTOCOL, … :] METRIC COMPARISON VALUE [in SHARE of worlds]
- *     [PROTOCOL, … :] recovers within TIME [in SHARE of worlds]
+ * Parses a scenario's `expect` entries:
+ * [PROTOCOL, … :] METRIC COMPARISON VALUE [in SHARE of worlds]
+ * [PROTOCOL, … :] recovers within TIME [in SHARE of worlds]
  */
 import { alternatives, didYouMean, excerpt, type Fault, inWords } from "../../scenario/fault.ts";
 import { readAmount } from "./amounts.ts";
 import type { Comparison, Expectation } from "./expectation.ts";
 import { metricNames, type NamedMetric, namedMetric, RECOVERY } from "./named-metrics.ts";
 
-/** Longest sentence looked at: own choice, several times the longest that makes sense. */
+/** Our choice: several times the longest sensible entry. */
 const LONGEST = 300;
-/** In which share of worlds an expectation has to hold where it does not say: own choice, one exception in ten. */
+/** Default fraction of seeds in which an expectation must hold. Our choice: one exception in ten. */
 const USUAL_WORLDS = 0.9;
 
 const COMPARISONS: { readonly [word: string]: Comparison } = {
@@ -38,10 +37,13 @@ const RECOVERS = /^recovers?\s+within\s+(.*)$/iu;
 const IN_WORLDS = /\sin\s+(?:at\s+least\s+)?([\d.]+)\s*%\s+of\s+(?:all\s+|the\s+)?worlds$/iu;
 const EXAMPLE = "such as missedAlarms < 1 %, or recovers within 5 min";
 
-/** A fault, with the part of the sentence that it is about. */
+/** An error with the offending part of the text. */
 export type ExpectationFault = Fault & { readonly found: string };
 
-/** @param protocols names that the scenario has; `undefined`: any will do */
+/**
+ * Parses one entry.
+ * @param protocols the scenario's protocol names; `undefined` accepts any
+ */
 export function readExpectation(text: string, protocols?: readonly string[]): Expectation | ExpectationFault {
   if (text.length > LONGEST) return { found: inWords(text), expected: `at most ${LONGEST} characters` };
   const colon = text.indexOf(":");

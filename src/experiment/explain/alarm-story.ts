@@ -1,4 +1,4 @@
-/** Tells why an alarm was missed, or how it was heard: sentences from the causes in a trace, and from nothing else. */
+/** Explains why an alarm was missed or how it was detected, using only the causes in a trace. */
 
 import type { World } from "../../../sim/world.ts";
 import type { AlarmRule } from "../beliefs/alarm.ts";
@@ -19,20 +19,20 @@ import type { When } from "./when.ts";
 import type { Witness } from "./witness.ts";
 import { figure, listed, quantity, times } from "./words.ts";
 
-/** More sentences about messages are not read. Own choice. */
+/** Maximum sentences about lost messages. Our choice. */
 const FATES_MAX = 4;
-/** Nobody minds a shorter time, µs. Own choice. */
+/** Shorter delays are not mentioned. Our choice. */
 const NOTICED_US = 1e6;
 
-/** Less than this part of the time until an alarm was heard, or no longer could be, is not told. Own choice. */
+/** Delays below this share of the time until detection, or its deadline, are not mentioned. Our choice. */
 const PART = 0.1;
 
-/** A story of an alarm, one sentence after the other. */
+/** An alarm's explanation, sentence by sentence. */
 export interface Story extends Pick<Alarm, "node" | "beginUs"> {
   readonly sentences: readonly string[];
 }
 
-/** What happened until an alarm was heard, or could no longer be. */
+/** The run up to the alarm's detection or its deadline. */
 interface Told {
   readonly witness: Witness;
   readonly world: World;
@@ -42,8 +42,8 @@ interface Told {
 }
 
 /**
- * The story of an alarm, in the order in which it happened.
- * @param untilUs how far the run has come
+ * Explains an alarm in chronological order.
+ * @param untilUs how far the run has progressed
  */
 export function storyOf(witness: Witness, world: World, alarm: Alarm, untilUs: number): Story {
   const { grace } = witness.built.audience.rules;
@@ -67,7 +67,7 @@ export function headline(name: string, { beginUs, endUs, heardUs }: Alarm, when:
   return `Alarm of ${name} ${when.at(beginUs)}, for ${lasting(endUs - beginUs)}: ${became}.`;
 }
 
-/** The node, and those who listen, while it mattered. */
+/** Outages and sensor faults of the node and the subscribers during the alarm. */
 function downs({ witness, world, alarm, untilUs, when }: Told): readonly string[] {
   const concerned = [alarm.node, ...witness.listeners];
   const wrong = { node: alarm.node, fromUs: alarm.beginUs, untilUs };
@@ -137,7 +137,7 @@ function contextOf(told: Told): FateContext {
   return { trace, names, listeners, medium: world.medium, faults, untilUs, hasForgotten, bootUs };
 }
 
-/** What those who listen learnt of the alarm's node. */
+/** The subscribers' updates and estimates of the alarm's node. */
 function believedIn({ witness: { built, record }, alarm, untilUs }: Told) {
   return knownOf(record, caseOf(built, untilUs), SHOWN, alarm.node);
 }
@@ -146,7 +146,7 @@ function alsoWords(journeys: readonly Journey[], when: When): string {
   return journeys.length === 1 ? `the one sent ${when.at(journeys[0]!.publishedUs)}` : `${journeys.length} others`;
 }
 
-/** Whether a message has a reading of the alarm: one may repeat what was measured before. */
+/** Whether a message has a reading from the alarm, rather than repeating an earlier one. */
 function tellsOf({ samples }: Journey, { witness, alarm }: Told): boolean {
   const sensor = witness.built.world.nodes[alarm.node]!.sensor!;
   return samples.some((ordinal) => {
@@ -159,7 +159,7 @@ function arrivalOf({ delivered }: Journey, listeners: ReadonlySet<number>) {
   return [...delivered].find(([node]) => listeners.has(node))?.[1];
 }
 
-/** Why it sent no reading of the alarm. */
+/** Why the node sent no reading of the alarm. */
 function silence(told: Told): string {
   const { witness, alarm, world, untilUs } = told;
   const name = witness.names[alarm.node]!;
@@ -184,7 +184,7 @@ function reason(told: Told, untilUs: number): string {
   return `: the change was below its threshold (${figure(found)} ≤ ${figure(limit)})`;
 }
 
-/** It waited before it sent its first reading. What took a small part of the time explains nothing. */
+/** Delays before the first reading was sent, unless they are minor. */
 function late(told: Told, [first]: readonly Journey[]): readonly string[] {
   const { witness, alarm, untilUs } = told;
   const measuredUs = witness.measuredUs(alarm);
@@ -207,7 +207,10 @@ function arrived(told: Told, journey: Journey): string {
   return `${said}${isLate ? ", too late" : ""}${why}.`;
 }
 
-/** What took most of a message's time. @param row its delivery */
+/**
+ * The main cause of a message's latency.
+ * @param row its delivery
+ */
 function delayWords(told: Told, { publishedUs }: Journey, row: number): string {
   const { witness, alarm } = told;
   const { trace, names, built } = witness;
@@ -215,7 +218,7 @@ function delayWords(told: Told, { publishedUs }: Journey, row: number): string {
   const deliveredUs = trace.row(row).timeUs;
   const tookUs = deliveredUs - publishedUs;
   if (lateUs * 2 >= tookUs) return `, since a fault delayed it for ${lasting(lateUs)}`;
-  // Several short waits are pauses between its repetitions.
+  // Several short waits are retransmission pauses.
   const isOne = slowest !== undefined && slowest.waitedUs * 2 >= tookUs;
   const { node, waitedUs, fromUs, to } = isOne
     ? slowest
@@ -227,7 +230,7 @@ function delayWords(told: Told, { publishedUs }: Journey, row: number): string {
   return isOne ? `, ${lasting(waitedUs)} of which it spent at ${names[node]}` : "";
 }
 
-/** What those who listen believed, where that says why they noticed an alarm late, or never. */
+/** The subscribers' estimate, if it explains a late or missed detection. */
 function belief(told: Told): readonly string[] {
   const { witness, alarm, untilUs, when } = told;
   const { built, names, listeners } = witness;
@@ -236,10 +239,10 @@ function belief(told: Told): readonly string[] {
   const { beliefs } = believedIn(told);
   if (alarm.heardUs < Number.POSITIVE_INFINITY) return noticed(told, who, beliefs);
   const before = lastBefore(beliefs, alarm.beginUs);
-  // What came after the alarm tells nothing of it.
+  // Updates after the alarm are irrelevant.
   const last = lastBefore(beliefs, Math.min(untilUs, alarm.endUs));
   if (last < 0) return [`So ${who} had no reading of it.`];
-  // Believed from before, an alarm says nothing of the next one: see detect().
+  // An estimate that is still in alarm may mask the next one; the detection rule is in `detection.ts`.
   if (before >= 0 && isBeyond(beliefs.value(before), rulesFor(built.audience.rules, alarm.node).alarm)) {
     const value = quantity(beliefs.value(before), built);
     return [
@@ -251,7 +254,7 @@ function belief(told: Told): readonly string[] {
   return [`So ${who} still had ${quantity(value, built)}, received ${when.at(beliefs.atUs(last))}.`];
 }
 
-/** The reading by which the audience noticed an alarm, where it was taken before or after. */
+/** The reading that triggered detection, if it was taken outside the alarm. */
 function noticed({ witness, alarm, when }: Told, who: string, beliefs: Knowledge): readonly string[] {
   const last = lastBefore(beliefs, alarm.heardUs + 1);
   if (last < 0 || Number.isNaN(beliefs.value(last))) return [];
@@ -262,7 +265,7 @@ function noticed({ witness, alarm, when }: Told, who: string, beliefs: Knowledge
   return [`${who} detected it from ${which} reading, ${value}, which came ${when.at(beliefs.atUs(last))}.`];
 }
 
-/** The last that was learnt before an instant; −1: nothing was. */
+/** Index of the last update before a time, or −1. */
 function lastBefore({ length, atUs }: Knowledge, untilUs: number): number {
   let last = length - 1;
   while (last >= 0 && atUs(last) >= untilUs) last--;

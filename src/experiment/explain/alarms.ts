@@ -1,4 +1,4 @@
-/** The alarms of a world, and whether those heard of them who had to. */
+/** Finds the alarms of a run and when the sink detected each. */
 import { BeliefRecord } from "../beliefs/belief-record.ts";
 import type { Case } from "../beliefs/case.ts";
 import type { Events } from "../beliefs/detection.ts";
@@ -8,21 +8,21 @@ import { hearAnything, knownOf, notice } from "../beliefs/noticing.ts";
 import { Truth } from "../beliefs/truth.ts";
 import type { BuiltWorld } from "../build/world.ts";
 
-/** Whose ears count: the sink's, or those of the audience's first member. */
+/** Slot of the subscriber that is evaluated: the sink, or the first subscriber. */
 export const SHOWN = 0;
 
-/** Times are µs of the run. */
+/** Times are simulation time, µs. */
 export interface Alarm {
   readonly node: number;
   readonly beginUs: number;
   readonly endUs: number;
-  /** `Infinity`: nobody heard of it in time. */
+  /** Detection time; `Infinity` if missed. */
   readonly heardUs: number;
 }
 
 const NONE: Events = { startUs: new Float64Array(), endUs: new Float64Array() };
 
-/** The alarms of a node that somebody else has to hear of, whatever protocols make of them. */
+/** Finds the ground-truth alarms that a node must report to another, independent of the protocol. */
 export function eventsOf({ world, audience }: BuiltWorld, node: number): Events {
   const { judged, rules, samplePeriodUs } = audience;
   const spec = world.nodes[node]!;
@@ -33,7 +33,7 @@ export function eventsOf({ world, audience }: BuiltWorld, node: number): Events 
   return search.events() ?? NONE;
 }
 
-/** What keeps what they learn who have to hear of alarms: an observer of a run. */
+/** Creates the observer that records the subscribers' estimates. */
 export function recordFor({ world, audience }: BuiltWorld): BeliefRecord {
   return new BeliefRecord(
     world.nodes.map(({ name }) => name),
@@ -41,17 +41,20 @@ export function recordFor({ world, audience }: BuiltWorld): BeliefRecord {
   );
 }
 
-/** Nodes that have to hear of alarms. */
+/** Returns the nodes that must receive alarms. */
 export function listenersIn({ world, audience }: BuiltWorld): ReadonlySet<number> {
   return new Set(world.nodes.flatMap((_, node) => (audience.judged.slotOf[node] === SHOWN ? [node] : [])));
 }
 
-/** The same rules as those by which results are judged. @param untilUs how far the run has come */
+/**
+ * Builds the evaluation input, with the same rules as for the run's results.
+ * @param untilUs current simulation time
+ */
 export function caseOf({ world, audience }: BuiltWorld, untilUs: number): Case {
   return { ...audience, nodes: world.nodes, durationUs: untilUs, signsOfLife: [], diedUs: new Float64Array() };
 }
 
-/** What became of a node's alarms by an instant. */
+/** Returns a node's alarms with their detection times, as of `untilUs`. */
 export function alarmsOf(built: BuiltWorld, record: BeliefRecord, node: number, events: Events, untilUs: number) {
   const { audience, world } = built;
   const known = knownOf(record, caseOf(built, untilUs), SHOWN, node);

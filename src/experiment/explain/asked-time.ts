@@ -1,31 +1,31 @@
-/** Times as people ask about them: of a run, or of the log that it plays. */
+/** Parses user-supplied times: simulation times, or dates of the replayed log. */
 import { US_PER_MS, US_PER_S } from "../../../sim/base/units.ts";
 import type { LogTime } from "./times.ts";
 import { clockUs } from "./times.ts";
 
 const MS_PER_MIN = 60_000;
-/** "2026-12-15 03:40 UTC": a minute, as stories write it. */
+/** "2026-12-15 03:40 UTC", as explanations print it. */
 const DATE = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d)(?::00)?( ?UTC|Z)?$/;
-/** "1 d 4 h 20 min 13 s", with or without what comes before it in stories. */
+/** "1 d 4 h 20 min 13 s", optionally prefixed with "after". */
 const ELAPSED = /^(?:after )?(?=\d)(?:(\d{1,6}) d ?)?(?:(\d{1,2}) h ?)?(?:(\d{1,2}) min ?)?(?:(\d{1,2}) s)?$/;
 
-/** A minute by the dates of a run. */
+/** A date, to the minute. */
 export interface DateAsked {
-  /** ms since 1970, by the run's own dates. */
+  /** ms since 1970, in the run's calendar. */
   readonly logMs: number;
-  /** Whether it was said to be UTC. */
+  /** Whether the text named UTC explicitly. */
   readonly isUtc: boolean;
   readonly text: string;
 }
 
-/** A stretch of a run, µs. */
+/** An interval of simulation time, µs. */
 export interface Stretch {
   readonly atUs: number;
   /** Exclusive. */
   readonly untilUs: number;
 }
 
-/** A time as stories and clocks write it: µs of the run, or a date; `undefined` where it is neither. */
+/** Parses a simulation time (µs) or a date; `undefined` if the text is neither. */
 export function readTime(text: string): number | DateAsked | undefined {
   const asked = text.trim();
   const [, day, minute, zone] = DATE.exec(asked) ?? [];
@@ -39,12 +39,12 @@ export function readTime(text: string): number | DateAsked | undefined {
   return ELAPSED.test(asked) ? (((d * 24 + h) * 60 + min) * 60 + s) * US_PER_S : undefined;
 }
 
-/** What a run had at a date: all that stories write so, or the minute itself; `undefined` where it has no such date. */
+/** Returns the interval that prints as this date, or else that minute itself; `undefined` if the run has no such date. */
 export function stretchAt({ stretches, periodMs, speedup }: LogTime, { logMs }: DateAsked): Stretch | undefined {
   for (const [i, { fromUs, logMs: firstMs }] of stretches.entries()) {
     const endUs = stretches[i + 1]?.fromUs ?? Number.POSITIVE_INFINITY;
     const usOf = (sinceMs: number) => fromUs + (sinceMs * US_PER_MS) / speedup;
-    // Stories write the last reading of the log: see clockBy().
+    // Printed dates are those of the log's latest reading: see {@link clockBy}.
     const period = Math.max(0, Math.ceil((logMs - firstMs) / periodMs));
     const end = Math.max(0, Math.ceil((logMs + MS_PER_MIN - firstMs) / periodMs));
     const sinceMs = logMs - firstMs;

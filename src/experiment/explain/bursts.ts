@@ -1,13 +1,13 @@
-/** Finds storms of messages: minutes in which much more was sent than usually. */
+/** Detects traffic bursts: minutes with far more frames than the median. */
 import type { Observer } from "../../../sim/observer.ts";
 
-/** Own choice: what happens within it belongs together. */
+/** Bin width. Our choice. */
 export const MINUTE_US = 60e6;
-/** A storm has so many times the frames of the middle minute, and this many at least. Own choices. */
+/** A burst has at least this multiple of the median frame count, and at least MIN_FRAMES. Our choices. */
 const FACTOR = 5;
 const LEAST = 100;
 
-/** µs of the run. */
+/** Times are simulation time, µs. */
 export interface Storm {
   readonly fromUs: number;
   readonly toUs: number;
@@ -18,7 +18,7 @@ export class Bursts implements Observer {
   readonly #counts: Uint32Array;
   readonly #node: number | undefined;
 
-  /** @param node whose frames alone count; left out: all */
+  /** @param node count only this node's frames; default: all nodes */
   constructor(durationUs: number, node?: number) {
     this.#counts = new Uint32Array(Math.ceil(durationUs / MINUTE_US) + 1);
     this.#node = node;
@@ -28,12 +28,12 @@ export class Bursts implements Observer {
     if (this.#node === undefined || node === this.#node) this.#counts[Math.floor(startUs / MINUTE_US)]++;
   }
 
-  /** Frames of a middle minute. */
+  /** Median frames per minute. */
   get usual(): number {
     return this.#counts.slice(0, -1).sort()[(this.#counts.length - 1) >> 1] ?? 0;
   }
 
-  /** In the order of time. */
+  /** In chronological order. */
   storms(): readonly Storm[] {
     const least = Math.max(LEAST, FACTOR * this.usual);
     const found: Storm[] = [];

@@ -1,4 +1,4 @@
-/** Finds nodes that nobody hears any more, since one on their way to a gateway is down for good. */
+/** Finds nodes that are disconnected because a node on their route to a gateway is permanently down. */
 
 import { NO_PARENT } from "../../../sim/net/routing.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -9,23 +9,23 @@ import { downsOf } from "./downs.ts";
 import type { When } from "./when.ts";
 import { listed } from "./words.ts";
 
-/** What was sent before may still arrive so long after. Own choice, µs. */
+/** Messages in flight may arrive this long after the failure, µs. Our choice. */
 const ON_WAY_US = 60e6;
 
-/** Nodes that are up, but no longer heard. */
+/** Nodes that are up but no longer reach the sink. */
 export interface CutOff {
-  /** What is down. */
+  /** The failed node. */
   readonly by: number;
-  /** µs of the run. */
+  /** Simulation time, µs. */
   readonly fromUs: number;
   readonly nodes: readonly number[];
 }
 
-/** Notes when nodes spoke last, when those who listen heard of them last, and who sends frames to whom. */
+/** Records each node's last publication, its last delivery to a sink, and the destinations of its frames. */
 export class Contacts implements Observer {
   readonly spokeUs: Float64Array;
   readonly heardUs: Float64Array;
-  /** By node, to whom it sent frames; −1: to all in range. */
+  /** Frame destinations per node; −1 is broadcast. */
   readonly addressees: readonly Set<number>[];
   readonly #numbers: ReadonlyMap<string, number>;
   readonly #listeners: ReadonlySet<number>;
@@ -56,7 +56,7 @@ export class Contacts implements Observer {
   }
 }
 
-/** Who is cut off at the end of a run, in the order in which that began. */
+/** Finds the nodes disconnected at the end of a run, earliest first. */
 export function cutOffIn(world: World, { spokeUs, heardUs, addressees }: Contacts): readonly CutOff[] {
   const { spec, ledger } = world;
   const gone = spec.nodes.flatMap((_, by) => {
@@ -65,7 +65,7 @@ export function cutOffIn(world: World, { spokeUs, heardUs, addressees }: Contact
   });
   if (gone.length === 0) return [];
   const { parents, without } = routesIn(spec);
-  // Messages that leave the tree of routes may go any way.
+  // Traffic that leaves the routing tree may take any path.
   const isRouted = addressees.every((some, node) =>
     [...some].every((to) => to >= 0 && (parents[node] === to || parents[to] === node)),
   );
@@ -77,7 +77,7 @@ export function cutOffIn(world: World, { spokeUs, heardUs, addressees }: Contact
       const nodes = spec.nodes.flatMap(({ sensor }, node) => {
         if (sensor === undefined || !ledger.isUp(node) || told.has(node) || !leadsThrough(parents, node, by)) return [];
         if (heardUs[node]! > fromUs + ON_WAY_US) return [];
-        // Who was silent since may still be heard, if it can go another way.
+        // A node that has not sent since may still be connected, if it has an alternative route.
         const hasTried = spokeUs[node]! > fromUs;
         const hasOneWay = others[node] === NO_PARENT || (isRouted && spec.routing !== "rpl");
         return hasTried || hasOneWay ? [node] : [];

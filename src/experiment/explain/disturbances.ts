@@ -1,8 +1,8 @@
-/** Faults that disturbed links and sensors. */
+/** Looks up the injected faults that affect a link, node or sensor at a given time. */
 import { faultsOf, type Lasting, type LosesFrames, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { When } from "./when.ts";
 
-/** The fault that took most frames of a link at an instant; `undefined`: none took any. */
+/** Returns the active fault with the highest loss rate on a link, if any. */
 export function disturbanceOf(
   faults: readonly WorldFault[] | undefined,
   from: number,
@@ -21,22 +21,22 @@ function strikes({ nodes, others }: LosesFrames, node: number, other: number): b
   return others === "all" || (others === "rest" ? !nodes.includes(other) : others.includes(other));
 }
 
-/** Whether frames that came to a node at an instant were late. */
+/** Whether a fault delays the frames arriving at a node. */
 export function isHeldUp(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
   return faultsOf(faults, "arrivals").some((one) => one.lateUs > 0 && holdsAt(one, node, atUs));
 }
 
-/** Whether a node's clock was wrong at an instant. */
+/** Whether a fault affects a node's clock. */
 export function hasWrongClock(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
   return faultsOf(faults, "clock").some((one) => holdsAt(one, node, atUs));
 }
 
-/** Whether a node read wrong bytes in messages at an instant. */
+/** Whether a fault corrupts the messages that a node receives. */
 export function readsWrongly(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
   return faultsOf(faults, "corrupt").some((one) => holdsAt(one, node, atUs));
 }
 
-/** Whether a node sent frames without end at an instant. */
+/** Whether a fault makes a node transmit continuously. */
 export function isBabbling(faults: readonly WorldFault[] | undefined, node: number, atUs: number): boolean {
   return faultsOf(faults, "babble").some((one) => holdsAt(one, node, atUs));
 }
@@ -45,7 +45,7 @@ function holdsAt({ nodes, atUs, untilUs }: Lasting, node: number, nowUs: number)
   return atUs <= nowUs && nowUs < untilUs && nodes.includes(node);
 }
 
-/** What was wrong with a node's sensor in a stretch, a sentence each. */
+/** Describes a node's sensor faults in an interval, one sentence each. */
 export function sensorWords(
   faults: readonly WorldFault[] | undefined,
   { node, fromUs, untilUs }: { readonly node: number; readonly fromUs: number; readonly untilUs: number },

@@ -1,11 +1,10 @@
-/** When nodes were down, and what of: an empty battery or a fault. */
+/** Finds and describes node outages and their cause: an empty battery or a fault. */
 import type { Outage } from "../../../sim/energy/outages.ts";
 import { faultsOf } from "../../../sim/faults/fault.ts";
 import type { World } from "../../../sim/world.ts";
 import { energyOfNode } from "../metrics/node-energy.ts";
 import type { When } from "./when.ts";
 
-/** What energy goes into, in words. */
 const USES = {
   sleep: "sleep",
   cpu: "the processor",
@@ -15,12 +14,12 @@ const USES = {
   parts: "sensors and other parts",
 } as const;
 
-/** In the order of time. */
+/** Returns a node's outages in chronological order. */
 export function downsOf(world: World, node: number): readonly Outage[] {
   const outages = world.mortality.outages.of(node);
   const diedUs = world.diedUs[node]!;
   if (outages.length === 0 && diedUs === Number.POSITIVE_INFINITY && !world.ledger.isUp(node)) {
-    // A fault came before its first boot.
+    // A fault struck before its first boot.
     const struck = faultsOf(world.spec.faults, "down").filter((one) => one.node === node);
     return struck.slice(0, 1).map(({ atUs }) => ({ fromUs: atUs, toUs: Number.POSITIVE_INFINITY, isEmpty: false }));
   }
@@ -30,8 +29,8 @@ export function downsOf(world: World, node: number): readonly Outage[] {
 
 /**
  * "node-3 was down after 4 h, for 20 min: a fault."
- * @param untilUs how far the story goes
- * @param uses what its energy went into
+ * @param untilUs end of the period explained
+ * @param uses its main energy use, as text
  */
 export function downWords(
   name: string,
@@ -44,7 +43,7 @@ export function downWords(
   return `${name} was down ${then}: ${isEmpty ? `its battery was empty${uses}` : "a fault"}.`;
 }
 
-/** When a node last began again without what it had stored, µs; `undefined`: it never did before the instant. */
+/** Returns the time of the node's last restart with loss of memory up to `atUs`, if any. */
 export function restartBefore({ mortality, spec }: World, node: number, atUs: number): number | undefined {
   const keeps = (upUs: number) =>
     faultsOf(spec.faults, "up").some((one) => one.node === node && one.atUs === upUs && one.keepsMemory);

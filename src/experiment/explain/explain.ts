@@ -1,4 +1,4 @@
-/** Explains what happened in a run: its worst things, or the story of an event or of a node. */
+/** Explains a run: lists its worst incidents, or traces one event or node. */
 
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Lasting, WorldFault } from "../../../sim/faults/fault.ts";
@@ -25,43 +25,46 @@ import { datesOf, elapsed, whenBy } from "./when.ts";
 import { ROWS_MAX, Witness } from "./witness.ts";
 import { figure, listed } from "./words.ts";
 
-/** What is asked. */
+/** The event or node to explain. */
 export interface Question {
-  /** µs of the run, or a date in it: the alarm that a node has then, or what was sent in the minute from then on. */
+  /** Simulation time (µs) or date. Selects the alarm at that time, or else the following minute's traffic. */
   readonly atUs?: number | DateAsked | undefined;
-  /** A node's name. */
+  /** Node name. */
   readonly node?: string | undefined;
 }
 
-/** What was sent in a stretch of the run, and why. */
+/** Explanation of the traffic in an interval. */
 export interface Happened {
   readonly beginUs: number;
-  /** Left out: at all nodes. */
+  /** Absent: all nodes. */
   readonly node?: number;
   readonly sentences: readonly string[];
 }
 
 export interface Explained {
   readonly protocol: string;
-  /** Of the whole run; left out where only an event was asked about. */
+  /** Covers the whole run; absent if only one event was requested. */
   readonly survey?: Survey;
-  /** Of what was asked about. */
+  /** Explanations of the requested events. */
   readonly stories: readonly (Story | Happened)[];
-  /** Settings that may help, a sentence each. */
+  /** Settings that may help, one sentence each. */
   readonly remedies: readonly string[];
 }
 
-/** A question that cannot be answered, in a sentence. */
+/** Thrown for a question that the run cannot answer. */
 export class QuestionError extends Error {
   override readonly name = "QuestionError";
 }
 
-/** Alarms of one instant, and of a node, that are told. Own choice. */
+/** Maximum number of alarms explained per instant or node. Our choice. */
 const STORIES_MAX = 5;
-/** A cause lies so long before an alarm at most: what is on the air as it begins. Own choice, µs. */
+/** Tracing starts this long before an alarm, to include frames already on the air, µs. Our choice. */
 const BEFORE_US = 10e6;
 
-/** Explains a protocol's run; yields the share done. @throws {QuestionError} */
+/**
+ * Explains a protocol's run; yields progress from 0 to 1.
+ * @throws {QuestionError}
+ */
 export function* explanationOf(built: Built, one: BuiltProtocol, question: Question): Generator<number, Explained> {
   const { world: spec } = built;
   const node = question.node === undefined ? undefined : spec.nodes.findIndex(({ name }) => name === question.node);
@@ -88,7 +91,7 @@ function remediesIn({ scenario }: Built, { name }: BuiltProtocol, stories: Expla
   );
 }
 
-/** What a time stands for: a second of the run, or what it had at a date. */
+/** Maps a time to one second of the run, or a date to its interval. */
 function stretchOf(built: Built, asked: number | DateAsked): Stretch {
   const { durationUs } = built.world;
   const dates = datesOf(built);
@@ -116,7 +119,7 @@ function alarmsIn(built: Built, findings: readonly Finding[]): readonly Event[] 
   );
 }
 
-/** Alarms that begin within a stretch; of one node, where none does, the one that is on then. */
+/** Alarms that begin in the interval; for a single node, falls back to the alarm active then. */
 function alarmsAt(built: Built, { atUs, untilUs }: Stretch, node: number | undefined): readonly Event[] {
   const nodes = node === undefined ? [...built.world.nodes.keys()] : [node];
   const on: Event[] = [];
@@ -132,7 +135,7 @@ function alarmsAt(built: Built, { atUs, untilUs }: Stretch, node: number | undef
   return begun.length > 0 || node === undefined ? begun : on;
 }
 
-/** Simulates as far as it takes, and tells what became of some alarms. Where a trace is full, the rest takes another run. */
+/** Simulates as far as needed to explain the alarms. If the trace fills up, the rest take another run. */
 function* toldFrom(
   built: Built,
   one: BuiltProtocol,
@@ -165,7 +168,7 @@ function* toldFrom(
   return stories;
 }
 
-/** When it is clear what became of an alarm. */
+/** Time at which an alarm's outcome is final. */
 function decidedUs({ world, audience }: Built, { endUs }: Event): number {
   return Math.min(world.durationUs, endUs + audience.rules.grace + 1);
 }
@@ -177,7 +180,7 @@ function told(witness: Witness, world: World, { node, beginUs }: Event, untilUs:
   return storyOf(witness, world, alarm, untilUs);
 }
 
-/** What was sent in a minute, and why. */
+/** Explains the traffic of one minute. */
 function* minuteFrom(built: Built, one: BuiltProtocol, atUs: number, node?: number): Generator<number, Happened[]> {
   const { world: spec } = built;
   const untilUs = Math.min(spec.durationUs, atUs + MINUTE_US);
@@ -210,10 +213,10 @@ function* minuteFrom(built: Built, one: BuiltProtocol, atUs: number, node?: numb
   return [{ beginUs: atUs, ...(node !== undefined && { node }), sentences }];
 }
 
-/** More are only counted. Own choice. */
+/** Further faults are only counted. Our choice. */
 const SHOWN = 5;
 
-/** What a fault does to the nodes that it strikes. Stories name nodes that go down themselves. */
+/** Description of each fault's effect. Node outages are described separately. */
 const EFFECTS: {
   readonly [K in WorldFault["kind"]]?: (fault: Extract<WorldFault, { readonly kind: K }>, who: string) => string;
 } = {
@@ -225,7 +228,10 @@ const EFFECTS: {
   corrupt: ({ share }, who) => `Corrupted bytes reached ${who} in ${figure(100 * share)} % of all messages`,
 };
 
-/** The faults of a stretch of a run, a sentence each. @param node at which alone; left out: at all */
+/**
+ * Describes the faults in an interval, one sentence each.
+ * @param node restrict to this node
+ */
 function faultsThen(
   faults: readonly WorldFault[] | undefined,
   { fromUs, untilUs, node }: { readonly fromUs: number; readonly untilUs: number; readonly node?: number | undefined },
@@ -245,10 +251,10 @@ function faultsThen(
 }
 
 interface Remedy {
-  /** What stories say where it may help. */
+  /** Phrase in an explanation that triggers this suggestion. */
   readonly words: string;
   readonly does: string;
-  /** Where the setting may be, by the protocol's name. */
+  /** Candidate paths of the setting. */
   readonly paths: (protocol: string) => readonly (readonly string[])[];
 }
 
@@ -269,7 +275,7 @@ const REMEDIES: readonly Remedy[] = [
 ];
 
 /**
- * Names the settings that may help against what a story tells, as far as the scenario has them:
+ * Suggests scenario settings that address the problems in an explanation:
  * "protocols.mqtt.queueMessages says how many messages may wait at a node: 20 now."
  */
 function remediesFor(sentences: readonly string[], { settings }: Scenario, protocol: string): readonly string[] {

@@ -1,4 +1,4 @@
-/** What became of a message that did not reach those for whom it was meant: where its way ended, and why. */
+/** Explains where and why an undelivered message was lost. */
 
 import { MILLIONTHS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace } from "../../../sim/trace/trace.ts";
@@ -9,23 +9,23 @@ import { lasting } from "./times.ts";
 import { troubleOf } from "./trouble.ts";
 import { figure, listed, times } from "./words.ts";
 
-/** The end of a message's way, in words that go on after "Its message of 12:03 …". */
+/** Text that continues "Its message of 12:03 …". */
 export interface Fate {
-  /** The same of messages that ended alike, at other times. */
+  /** Equal for messages that failed the same way at different times. */
   readonly alike: string;
   readonly words: string;
 }
 
 const TO_ALL = -1;
-/** Nobody minds a shorter time, µs. Own choice. */
+/** Shorter durations are not mentioned, µs. Our choice. */
 const NOTICED_US = 1e6;
-/** So many nodes are named with the reason why they did not pass a message on. Own choice. */
+/** Maximum number of nodes named for not forwarding a message. Our choice. */
 const REFUSALS_MAX = 2;
 
-/** A node had to drop a message. */
+/** Reason text for a queue overflow. */
 export const FULL_QUEUE = "its queue was full";
 
-/** Why a node that has a message does nothing with it, by the fact that it notes: "node-7 did not pass it on, since …". */
+/** Reason for not forwarding, by counter name: "node-7 did not pass it on, since …". */
 const REFUSALS: { readonly [fact: string]: (noted: Noted) => string } = {
   "not-accepted": ({ amount, limit }) => `its filter found ${figure(amount)} < ${figure(limit)}`,
   suppressed: ({ amount, limit }) =>
@@ -41,7 +41,7 @@ const REFUSALS: { readonly [fact: string]: (noted: Noted) => string } = {
   "not-aligned": () => "it was not yet aligned with the sender",
 };
 
-/** Events in which a node decides about a sample. */
+/** Events in which a node decides whether to send a sample. */
 const OF_SAMPLES: ReadonlySet<string> = new Set(["sample", "decision", "work done"]);
 
 export function fateOf(journey: Journey, context: FateContext): Fate {
@@ -54,7 +54,10 @@ export function fateOf(journey: Journey, context: FateContext): Fate {
   return { alike: words.replace(later, ""), words };
 }
 
-/** Of a message that goes from node to node, and was not lost between them. @param later how long after it was sent its story ends */
+/**
+ * For a unicast message that was not lost on a link.
+ * @param later time from publication to the end of the explanation, as text
+ */
 function wayEnd(journey: Journey, context: FateContext, later: string): string {
   const { names } = context;
   const [origin] = [...journey.holders.keys()];
@@ -74,7 +77,7 @@ function wayEnd(journey: Journey, context: FateContext, later: string): string {
   return `had not left ${names[node]}${later}; why is not known${besides(node, context)}`;
 }
 
-/** A fault that may have to do with what is not known. */
+/** Mentions a clock fault that may account for an unknown cause. */
 function besides(node: number, { faults, untilUs, names }: FateContext): string {
   return hasWrongClock(faults, node, untilUs) ? `, but ${names[node]} had a wrong clock by a fault` : "";
 }
@@ -94,7 +97,7 @@ function lossOf({ from, to, tries, outcomes }: Transfer, { publishedUs }: Journe
   return { alike: `${way}: ${why}`, words: `was lost${later} ${way}${often}: ${why}` };
 }
 
-/** Of a message that goes to all in range, who pass it on. */
+/** For a flooded message. */
 function floodEnd(journey: Journey, floods: readonly Transfer[], context: FateContext): string {
   const { names, listeners } = context;
   const reached = [...journey.holders.keys()].filter((node) => journey.holders.get(node)!.hops > 0);
@@ -135,12 +138,12 @@ function floodEnd(journey: Journey, floods: readonly Transfer[], context: FateCo
 
 type Lost = Outcome & { readonly from: number };
 
-/** Losses at nodes that a flood never reached; where it reached some, those out of range of a sender do not count. */
+/** Losses at nodes that a flood never reached. Out-of-range losses count only if it reached no node. */
 function unreachedBy(lost: readonly Lost[], { holders }: Journey): readonly Lost[] {
   return lost.filter(({ node, what }) => !holders.has(node) && (holders.size === 1 || what !== "below-sensitivity"));
 }
 
-/** Who had the message and left it at that, the last first. */
+/** Nodes that had the message but did not forward it, latest first. */
 function refusalsOf({ noted, transfers }: Journey, { listeners, faults }: FateContext) {
   const whyOf = (one: Noted) =>
     one.fact === "malformed" && readsWrongly(faults, one.node, one.atUs)
@@ -153,7 +156,7 @@ function refusalsOf({ noted, transfers }: Journey, { listeners, faults }: FateCo
     .reverse();
 }
 
-/** Readings that a node dropped as it took them, for the reason that it gives most often. */
+/** Returns the most frequent reason for which a node dropped readings at sampling time, with its count. */
 export function droppedBy(trace: Trace, node: number, fromUs: number, untilUs: number) {
   const counts = new Map<string, number>();
   const end = trace.firstFrom(untilUs);

@@ -1,29 +1,29 @@
-/** Follows the messages of a node through a trace: every frame, loss and refusal that is due to them. */
+/** Follows a node's messages through a trace, collecting the frames, losses and drops they cause. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { MILLIONTHS, NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
 
-/** A frame on its way to one receiver, or to all in range. */
+/** One unicast or broadcast frame, with its retries. */
 export interface Transfer {
   readonly from: number;
-  /** −1: all in range. */
+  /** −1: broadcast. */
   readonly to: number;
   readonly bytes: number;
-  /** How often it was on the air. */
+  /** Number of transmissions. */
   tries: number;
-  /** What became of it, in the order of time; at its own sender where that gave up, or never sent it. */
+  /** In chronological order. Recorded at the sender if it gave up or never transmitted. */
   readonly outcomes: Outcome[];
 }
 
 export interface Outcome {
   readonly atUs: number;
   readonly node: number;
-  /** A kind of frame outcome. */
+  /** Frame outcome kind. */
   readonly what: string;
   readonly row: number;
 }
 
-/** A fact that a node noted about the message. */
+/** A counter event that a node recorded for the message. */
 export interface Noted {
   readonly atUs: number;
   readonly node: number;
@@ -32,16 +32,16 @@ export interface Noted {
   readonly limit: number;
 }
 
-/** A message of the node, or several that travel together. */
+/** The path of one message, or of several sent together. */
 export interface Journey {
   readonly publishedUs: number;
-  /** Ordinals of the samples that it tells of. */
+  /** Ordinals of the samples it carries. */
   readonly samples: number[];
   readonly transfers: Transfer[];
   readonly noted: Noted[];
-  /** First deliveries by node, with the row. */
+  /** First delivery at each node, with its trace row. */
   readonly delivered: Map<number, { readonly atUs: number; readonly row: number }>;
-  /** From whom each node has it; the origin from nobody. */
+  /** Previous hop of each node that has the message; none for the origin. */
   readonly holders: Map<number, Holder>;
 }
 
@@ -52,17 +52,20 @@ interface Holder {
 }
 
 const NOBODY = -1;
-/** What follows from a message by a timer long after it carries it only if it is as long as before: else a ping or a beacon. Own choice, µs. */
+/**
+ * A frame caused later than this carries the message only if its length matches an earlier one; otherwise it is a ping or beacon. Our
+ * choice, µs.
+ */
 const AGE_MAX_US = 60e6;
 
-/** What to follow: messages that a node published in a stretch, as far as the end of that stretch. */
+/** Selects the messages that a node published in an interval; they are followed to its end. */
 export interface Followed {
   readonly node: number;
   readonly fromUs: number;
   readonly untilUs: number;
-  /** Those for whom messages are meant: what they send is an answer. */
+  /** Destination nodes; frames from them are replies. */
   readonly listeners: ReadonlySet<number>;
-  /** Follows each frame that the node sent to another one by itself, in place of messages. */
+  /** Follow the unicast frames that the node originated, instead of messages. */
   readonly isOfFrames?: boolean;
 }
 
@@ -77,12 +80,12 @@ class Following {
   readonly #first: number;
   readonly #published: number;
   readonly #delivered: number;
-  /** The kind of row with which a frame begins that is followed for itself; −1: none is. */
+  /** Row kind that starts a journey when following frames; otherwise −1. */
   readonly #queued: number;
   readonly #byMessage = new Map<number, Journey>();
-  /** By row, the place of the journey to which it is due, or −1. */
+  /** Journey index per row, or −1. */
   readonly #due: Int32Array;
-  /** Transfers by the row that handed the frame over. */
+  /** Transfers by the row that queued the frame. */
   readonly #transfers = new Map<number, Transfer>();
 
   constructor(trace: Trace, followed: Followed) {
@@ -97,7 +100,7 @@ class Following {
     for (let row = this.#first; row < end; row++) this.#due[row - this.#first] = this.#look(row);
   }
 
-  /** @returns the journey to which what the row causes is due */
+  /** @returns index of the journey to which the row's effects belong */
   #look(row: number): number {
     const cause = this.#trace.causeOf(row);
     const kind = this.#trace.kindOf(row);
@@ -138,7 +141,7 @@ class Following {
     return this.journeys.push(journey) - 1;
   }
 
-  /** Frames that answer others, or pass them on, are not the node's own. */
+  /** Replies and forwarded frames do not start a journey. */
   #beginFrame(one: TraceRow, row: number): number {
     const { node, about, cause, timeUs } = one;
     if (node !== this.#followed.node || about === NOBODY) return NOBODY;
@@ -153,7 +156,7 @@ class Following {
   #frame(one: TraceRow, row: number, kind: string, journey: Journey): boolean {
     const { node, about, cause } = one;
     if (kind === FRAME_KINDS.queued) {
-      // What goes back to where the message came from answers it.
+      // A frame back to the previous hop is a reply.
       const isAnswer = this.#followed.listeners.has(node) || journey.holders.get(node)?.from === about;
       if (isAnswer && about !== NOBODY) return false;
       const isOld = one.timeUs - journey.publishedUs > AGE_MAX_US;
@@ -165,7 +168,7 @@ class Following {
     }
     const sent = this.#transferOf(cause);
     const isSending = kind === FRAME_KINDS.onAir || kind === FRAME_KINDS.copies;
-    // An acknowledgement follows from a frame of somebody else.
+    // An acknowledgement is caused by another node's frame.
     if (sent === undefined || sent.from !== (isSending ? node : about)) return false;
     if (kind === FRAME_KINDS.onAir) sent.tries++;
     else if (!isSending) this.#outcome(sent, one, row, kind, journey);
@@ -173,7 +176,7 @@ class Following {
   }
 
   #outcome(sent: Transfer, { node, timeUs: atUs }: TraceRow, row: number, what: string, journey: Journey): void {
-    // Others hear a frame, too; only the addressee takes it.
+    // Ignore nodes that only overhear the frame.
     if (sent.to !== NOBODY && node !== sent.to && node !== sent.from) return;
     sent.outcomes.push({ atUs, node, what, row });
     if (what !== "received" || journey.holders.has(node)) return;
@@ -181,7 +184,7 @@ class Following {
     journey.holders.set(node, { from: sent.from, atUs, hops });
   }
 
-  /** The transfer to which a row is due: that of the last frame handed over among its causes. */
+  /** Finds the transfer of the most recently queued frame in a row's cause chain. */
   #transferOf(row: number): Transfer | undefined {
     for (let at = row; at >= this.#first; at = this.#trace.row(at).cause) {
       const transfer = this.#transfers.get(at);

@@ -1,4 +1,4 @@
-/** When a log had what a run plays: its dates, by its own clock. */
+/** Mapping from simulation time to the dates of the replayed log. */
 
 import type { LogPlace } from "../../../models/sensor/sensor.ts";
 import { US_PER_MS } from "../../../sim/base/units.ts";
@@ -7,10 +7,10 @@ import { offsetsOf } from "../../files/table/zone.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import type { LogTime } from "./times.ts";
 
-/** No log of dates is older than this, µs, as in the lines of advice: what is less counts from its beginning. */
+/** Timestamps before 1975 are relative to the log's start, not dates (same rule as in the advice output), µs. */
 const FIRST_US = Date.UTC(1975) * US_PER_MS;
 
-/** What has dates, or none. */
+/** The parts of a run that determine its dates. */
 export interface Dated {
   readonly scenario: Scenario;
   readonly world: Pick<WorldSpec, "nodes">;
@@ -21,7 +21,7 @@ interface Played {
   readonly format?: { readonly zone?: readonly string[] };
 }
 
-/** `undefined` where sensors play no log, one without dates, or each another place of the same one: there is no time that all share. */
+/** Maps simulation time to log dates. `undefined` if there is no log, it has no dates, or sensors replay different parts of it. */
 export function logTimeOf({ world, scenario }: Dated): LogTime | undefined {
   const logs = world.nodes.flatMap(({ sensor }) => sensor?.log ?? []);
   const [log] = logs;
@@ -36,7 +36,7 @@ export function logTimeOf({ world, scenario }: Dated): LogTime | undefined {
   const stretches = parts.flatMap(([fromUs, untilUs]) => {
     const beganUs = playedUs;
     playedUs += (untilUs - fromUs) / log.speedup;
-    // A clock that is changed in between begins another stretch.
+    // A change of UTC offset starts a new segment.
     const changes = zone.map((one) => one.fromUs - log.originUs).filter((us) => us > fromUs && us < untilUs);
     return [firstSampleUs(log, fromUs), ...changes].map((logUs) => ({
       fromUs: beganUs + (logUs - fromUs) / log.speedup,
@@ -50,7 +50,7 @@ function rhythmOf({ periodUs, speedup }: LogPlace): Pick<LogTime, "periodMs" | "
   return { periodMs: periodUs / US_PER_MS, speedup };
 }
 
-/** Of the log, from an instant on. */
+/** Time of the log's first sample at or after `fromUs`. */
 function firstSampleUs(log: LogPlace, fromUs: number): number {
   const whole = log.whole();
   const ordinal = whole.countBefore(fromUs);

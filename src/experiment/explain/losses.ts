@@ -1,4 +1,4 @@
-/** Why frames did not arrive, in words. */
+/** Explains why frames were lost. */
 import type { Medium } from "../../../sim/net/medium.ts";
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import type { Trace } from "../../../sim/trace/trace.ts";
@@ -14,18 +14,18 @@ export interface FateContext {
   readonly listeners: ReadonlySet<number>;
   readonly medium: Pick<Medium, "eachHearer">;
   readonly faults: WorldSpec["faults"];
-  /** Until when it mattered. */
+  /** End of the period explained. */
   readonly untilUs: number;
-  /** Whether a listener was restarted before an instant, and has learnt nothing of the node since. */
+  /** Whether a sink restarted before `atUs` and has received nothing from the node since. */
   readonly hasForgotten: (listener: number, atUs: number) => boolean;
-  /** When a node boots for the first time, µs. */
+  /** Time of a node's first boot, µs. */
   readonly bootUs: (node: number) => number;
 }
 
-/** A radio or link had to drop a frame. */
+/** Reason text for a full radio or link queue. */
 export const NO_ROOM = "had no room for it";
 
-/** Why a frame did not arrive, by its outcome. */
+/** Reason text by frame outcome. */
 const LOSSES: { readonly [outcome: string]: (from: string, to: string) => string } = {
   "receiver-down": (_, to) => `${to} was down`,
   "sender-died": (from) => `${from} went down meanwhile`,
@@ -38,16 +38,14 @@ const LOSSES: { readonly [outcome: string]: (from: string, to: string) => string
   "duty-cycle": (from) => `${from} had reached its duty-cycle limit`,
   "switch-full": (_, to) => `the switch had no room left for ${to}`,
 };
-/** It says that a sender gave up, not why frames were lost. */
+/** This outcome means that the sender gave up; it gives no cause for the loss. */
 const GAVE_UP = "no-acknowledgement";
 
 function hasArrived({ to, outcomes }: Transfer): boolean {
   return outcomes.some(({ node, what }) => node === to && what === "received");
 }
 
-/**
- * The losses that ended a message's way from node to node, all tries between these two as one; `undefined`: it got further than that.
- */
+/** Returns the loss that ended a unicast message's path, with all tries on that link merged; `undefined` if no loss ended it. */
 export function furthestLoss({ transfers, holders }: Journey): Transfer | undefined {
   const hops = (node: number) => holders.get(node)?.hops ?? 0;
   const furthest = [...holders.keys()].reduce((best, node) => Math.max(best, hops(node)), 0);
@@ -59,7 +57,7 @@ export function furthestLoss({ transfers, holders }: Journey): Transfer | undefi
   return { ...last, tries, outcomes: alike.flatMap(({ outcomes }) => outcomes) };
 }
 
-/** Whether an outcome says why a frame was lost. */
+/** Whether an outcome gives the cause of a frame loss. */
 export function isLoss({ what }: Outcome): boolean {
   return what !== "received" && what !== GAVE_UP;
 }
@@ -80,7 +78,7 @@ export function reasonsOf(outcomes: readonly Outcome[], from: number, context: F
   return listed(Array.from(counts, ([why, n]) => (n > 1 && counts.size > 1 ? `${why} (${times(n)})` : why)));
 }
 
-/** Of several senders, those are named whom the receiver hears. */
+/** With several interferers, names those in range of the receiver. */
 function collisionWords(row: number, { trace, names, medium }: FateContext): string {
   const others = sendersBeside(trace, row);
   if (others.length === 0) return "a collision with an unknown sender";
@@ -103,11 +101,11 @@ function linkWords(from: number, to: number, row: number, { trace, faults }: Fat
   return fault.share === 1 ? "a fault cut the link" : "the link lost it, while a fault disturbed it";
 }
 
-/** No frame is on the air for so long: the longest of LoRa (SF12, 255 bytes at 125 kHz) take 9 s. µs. */
+/** Upper bound on airtime, µs: the longest LoRa frames (SF12, 255 bytes at 125 kHz) take 9 s. */
 const AIRTIME_MAX_US = 10e6;
 
 /**
- * The nodes that transmitted while a frame was on the air that was lost to a collision; with one alone, it was that one.
+ * Finds the nodes whose transmissions overlapped a collided frame.
  * @param row the collision
  */
 function sendersBeside(trace: Trace, row: number): readonly number[] {

@@ -5,12 +5,12 @@ import type { BuiltWorld } from "../build/world.ts";
 import type { Begun, Witness } from "./witness.ts";
 import { counted, figure, quantity } from "./words.ts";
 
-/** More readings of a stretch are not looked at. Own choice: one in 60 ms. */
+/** Intervals with more readings are not examined. Our choice: one per 60 ms. */
 const SAMPLES_MAX = 1000;
-/** More of them are only counted. Own choice. */
+/** Further readings are only counted. Our choice. */
 const SHOWN = 3;
 
-/** The readings of a node in a stretch, as far as they can be told one by one. */
+/** Lists a node's readings in an interval; empty if there are too many to explain individually. */
 export function readingsIn({ world }: BuiltWorld, node: number, fromUs: number, untilUs: number): readonly Begun[] {
   const { sensor } = world.nodes[node]!;
   if (sensor === undefined) return [];
@@ -20,7 +20,10 @@ export function readingsIn({ world }: BuiltWorld, node: number, fromUs: number, 
   return Array.from({ length: count }, (_, i) => ({ node, beginUs: sensor.timeUs(first + i) }));
 }
 
-/** @param readings of which it was looked at how they compared with what the node had said */
+/**
+ * Describes why a node sent its readings.
+ * @param readings those probed for their difference from the last value sent
+ */
 export function sendingWords(witness: Witness, readings: readonly Begun[]): readonly string[] {
   const { built, trace, when } = witness;
   const [{ node, beginUs: fromUs } = { node: NO_ROW, beginUs: 0 }] = readings;

@@ -1,4 +1,4 @@
-/** Finds the worst things that happened in a protocol's run. */
+/** Finds the worst incidents in a protocol's run. */
 import { World } from "../../../sim/world.ts";
 import type { Built } from "../build/build.ts";
 import type { BuiltProtocol } from "../build/protocol.ts";
@@ -11,34 +11,37 @@ import { downsOf, downWords, usesOf } from "./downs.ts";
 import { datesOf, elapsed, type When, whenBy } from "./when.ts";
 import { counted } from "./words.ts";
 
-/** In the order in which they are told. */
+/** Incident kinds, in reporting order. */
 export const FINDINGS = ["missed", "late", "died", "cut off", "storm"] as const;
 
-/** Something bad that happened. */
+/** One incident. */
 export interface Finding {
   readonly kind: (typeof FINDINGS)[number];
-  /** µs of the run. */
+  /** Simulation time, µs. */
   readonly atUs: number;
-  /** Left out: the whole network. */
+  /** Absent: the whole network. */
   readonly node?: number;
   readonly sentence: string;
-  /** When, as `--event` of `resonance explain` takes it. */
+  /** The time in the format of `resonance explain --event`. */
   readonly event: string;
 }
 
 export interface Survey {
   readonly digest: string;
   readonly alarms: number;
-  /** How many of each kind there are. */
+  /** Total per kind. */
   readonly counts: { readonly [kind in Finding["kind"]]: number };
-  /** The worst first, so many of each kind at most. */
+  /** Worst first; the number per kind is limited. */
   readonly findings: readonly Finding[];
 }
 
-/** Findings of each kind that are kept. Own choice. */
+/** Per kind. Our choice. */
 const KEPT = 20;
 
-/** Runs a protocol to its end; yields the share done. @param only the node that is asked about; left out: all */
+/**
+ * Runs a protocol to the end and collects incidents; yields progress from 0 to 1.
+ * @param only restrict to this node
+ */
 export function* surveyOf(built: Built, one: BuiltProtocol, only?: number): Generator<number, Survey> {
   const { world: spec, audience } = built;
   const record = recordFor(built);
@@ -54,7 +57,7 @@ export function* surveyOf(built: Built, one: BuiltProtocol, only?: number): Gene
     for (const alarm of alarmsOf(built, record, node, eventsOf(built, node), spec.durationUs)) {
       alarms++;
       if (alarm.heardUs === Number.POSITIVE_INFINITY) missed.add(alarm);
-      // By then the next reading could have told.
+      // Late means delayed by more than one sample period.
       else if (alarm.heardUs - alarm.beginUs > audience.samplePeriodUs) late.add(alarm);
     }
   }
@@ -126,7 +129,7 @@ function deathsOf(world: World, node: number, when: When): readonly Finding[] {
   });
 }
 
-/** Counts things, and keeps the worst of them. */
+/** Counts items and keeps the worst. */
 class Worst<Thing> {
   count = 0;
   #kept: Thing[] = [];
@@ -141,7 +144,7 @@ class Worst<Thing> {
     if (this.#kept.push(thing) >= 2 * KEPT) this.#kept = [...this.list];
   }
 
-  /** The worst first; of equal ones, those that were added first. */
+  /** Worst first; ties in insertion order. */
   get list(): readonly Thing[] {
     return this.#kept.toSorted((a, b) => this.#badness(b) - this.#badness(a)).slice(0, KEPT);
   }

@@ -1,4 +1,4 @@
-/** Times of a run as people read them: on pages, and in sentences about what happened. */
+/** Formats simulation times and durations for pages and explanations. */
 
 const US_PER_MS = 1000;
 const US_PER_S = 1e6;
@@ -9,35 +9,35 @@ const PARTS = [1, S_PER_MIN, S_PER_MIN * MIN_PER_H] as const;
 
 const two = (value: number) => String(value).padStart(2, "0");
 
-/** The dates of a log that is played, in parts one after the other. */
+/** Maps simulation time to the dates of a replayed log, in consecutive segments. */
 export interface LogTime {
-  /** "UTC", or "" where times are by the log's own clock. */
+  /** "UTC", or "" for the log's local time. */
   readonly zone: "UTC" | "";
-  /** From which instant of the run on it is which time of the log, ms since 1970 by its clock. */
+  /** Start of each segment in simulation time and in log time (ms since 1970). */
   readonly stretches: readonly { readonly fromUs: number; readonly logMs: number }[];
-  /** Between readings, ms of the log. */
+  /** Sample period in log time, ms. */
   readonly periodMs: number;
-  /** ms of the log in one of the run. */
+  /** Log time per unit of simulation time. */
   readonly speedup: number;
 }
 
-/** Writes an instant of the run, µs. */
+/** Formats a simulation time given in µs. */
 export type Clock = (atUs: number) => string;
 
-/** Writes instants as times of the log that is played then: "2026-06-06 02:10"; without one, as {@link clock} does. */
+/** Returns a formatter for log dates ("2026-06-06 02:10"), or {@link clock} if there is no log. */
 export function clockBy(log: LogTime | undefined): Clock {
   return log === undefined ? clock : (atUs) => logTime(log, atUs);
 }
 
 function logTime({ stretches, periodMs, speedup, zone }: LogTime, atUs: number): string {
   const { fromUs, logMs } = stretches.findLast((one) => one.fromUs <= atUs) ?? stretches[0]!;
-  // Nodes play a reading up to a period later than the log has it, so that they do not all send at once.
+  // Nodes replay a reading up to one period late, so that they do not all send at once.
   const periods = Math.max(0, Math.floor(((atUs - fromUs) * speedup) / US_PER_MS / periodMs));
   const time = new Date(logMs + periods * periodMs).toISOString().slice(0, 16).replace("T", " ");
   return zone === "" ? time : `${time} ${zone}`;
 }
 
-/** A time of the run: "12:03" (minutes and seconds), "1:12:03", "3 d 01:12:03". */
+/** Formats a simulation time: "12:03" (minutes and seconds), "1:12:03", "3 d 01:12:03". */
 export function clock(atUs: number): string {
   const s = Math.floor(atUs / US_PER_S);
   const min = Math.floor(s / S_PER_MIN);
@@ -48,7 +48,7 @@ export function clock(atUs: number): string {
   return `${Math.floor(h / H_PER_DAY)} d ${two(h % H_PER_DAY)}:${minutes}`;
 }
 
-/** The time of the run, µs, that {@link clock} writes so; `undefined` where it is none. */
+/** Parses the output of {@link clock} to µs; `undefined` if invalid. */
 export function clockUs(text: string): number | undefined {
   const [, days = "0", time] = /^(?:(\d{1,6}) d )?(\d{1,2}(?::\d\d){1,2})$/.exec(text.trim()) ?? [];
   if (time === undefined) return undefined;
@@ -57,7 +57,7 @@ export function clockUs(text: string): number | undefined {
   return (Number(days) * H_PER_DAY * PARTS[2] + s) * US_PER_S;
 }
 
-/** A duration: "0.2 s", "14 s", "3 min", "5 h". */
+/** Formats a duration: "0.2 s", "14 s", "3 min", "5 h". */
 export function lasting(us: number): string {
   const s = us / US_PER_S;
   if (s < 0.0995) return `${Math.max(1, Math.round(s * 1000))} ms`;

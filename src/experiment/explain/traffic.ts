@@ -1,35 +1,34 @@
-/** Why frames were on the air in a stretch of a run: by the causes in a trace. */
+/** Explains the traffic in an interval of a trace: the cause of each frame, and why a node sent its readings. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import { NO_ROW, type Trace, type TraceRow } from "../../../sim/trace/trace.ts";
 import { counted, listed } from "./words.ts";
 
-/** What was sent, and what for. */
+/** Frame counts by cause. */
 export interface Traffic {
   readonly frames: number;
-  /** Acknowledgements and polls: frames that carry nothing. */
+  /** Frames without payload: acknowledgements and polls. */
   readonly empty: number;
-  /** Of the others, those that repeated a frame. */
   readonly again: number;
-  /** Frames with readings by whose they are. */
+  /** Frames carrying readings, by origin node. */
   readonly readings: ReadonlyMap<number, number>;
-  /** Of these, passed on for others. */
+  /** How many of these were forwarded for other nodes. */
   readonly passedOn: number;
-  /** All others by the event that began them: "timer", "boot" … */
+  /** All other frames, by root event: "timer", "boot" … */
   readonly others: ReadonlyMap<string, number>;
 }
 
-/** What follows from a message so long after it does not carry it. Own choice, µs. */
+/** A frame caused this long after a message does not carry it. Our choice, µs. */
 const AGE_MAX_US = 60e6;
 
-/** What began frames that nobody understands. */
+/** Cause name for frames from a babbling node. */
 const BABBLE = "babble";
-/** As long as such a frame is at least: acknowledgements and polls are shorter. See sim/net/link-babble.ts. */
+/** Minimum length of a babble frame; acknowledgements and polls are shorter. See sim/net/link-babble.ts. */
 const BABBLE_BYTES = 64;
-/** Events of RPL, which finds routes and keeps them, begin so. */
+/** Name prefix of RPL routing events. */
 const OF_ROUTES = "rpl";
 
-/** Events in words; all others by their names. */
+/** Text for root events; others are shown by name. */
 const BEGINNINGS: { readonly [event: string]: string } = {
   [BABBLE]: "a fault that makes nodes transmit continuously",
   boot: "booting nodes",
@@ -41,8 +40,9 @@ const BEGINNINGS: { readonly [event: string]: string } = {
 };
 
 /**
- * @param babbles whether a fault lets a node babble at an instant
- * @param node of which alone; left out: of all
+ * Counts the frames in an interval by cause.
+ * @param babbles whether a node has a babble fault at that time
+ * @param node restrict to this sender
  */
 export function trafficIn(
   trace: Trace,
@@ -81,7 +81,7 @@ export function trafficIn(
   return { frames, empty, again, readings, passedOn, others };
 }
 
-/** The reading from which a frame follows; where there is none, what began it. */
+/** Finds the reading that caused a frame, or else its earliest cause. */
 function rootOf(trace: Trace, sent: TraceRow, kindOf: (row: TraceRow) => string): TraceRow {
   let at = sent;
   while (at.cause !== NO_ROW) {

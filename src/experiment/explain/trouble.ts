@@ -1,12 +1,15 @@
-/** What kept a node from sending on: streams, and protocols that wait for answers, first repeat what was lost. */
+/** Stalled senders: streams and acknowledged protocols retransmit lost data before sending more. */
 import { isHeldUp } from "./disturbances.ts";
 import { type Journey, journeysIn } from "./journeys.ts";
 import { type FateContext, furthestLoss, isLoss, reasonsOf } from "./losses.ts";
 
-/** So long before a message its node may have sent what it still waits for. Own choice, µs: the longest pause of a stream. */
+/** Look-back window for unacknowledged frames, µs. Our choice: the longest pause of a stream. */
 const BEFORE_US = 60e6;
 
-/** "what node-3 had sent was lost on the way from node-3 to node-4: node-4 was down": what happened most; `undefined`: nothing is known. */
+/**
+ * Returns the most frequent cause of a node's stall, if any: "what node-3 had sent was lost on the way from node-3 to node-4: node-4 was
+ * down".
+ */
 export function troubleOf(node: number, atUs: number, context: FateContext): string | undefined {
   const { trace, listeners, untilUs } = context;
   const sent = journeysIn(trace, { node, fromUs: Math.max(0, atUs - BEFORE_US), untilUs, listeners, isOfFrames: true });
@@ -17,7 +20,7 @@ export function troubleOf(node: number, atUs: number, context: FateContext): str
   return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
 }
 
-/** Once for each time that a frame was lost. */
+/** One entry per lost transmission. */
 function wordsOf(sent: Journey, node: number, context: FateContext): readonly string[] {
   const { names, faults } = context;
   const lost = furthestLoss(sent);

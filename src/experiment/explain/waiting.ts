@@ -1,4 +1,4 @@
-/** Where a message spent its time, by the causes of its delivery. */
+/** Time that a message spent waiting at one node. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import type { Trace } from "../../../sim/trace/trace.ts";
 
@@ -6,17 +6,17 @@ export interface Wait {
   readonly node: number;
   readonly fromUs: number;
   readonly waitedUs: number;
-  /** To whom the frame was to go that waited there to be sent. */
+  /** Destination of the frame, if it waited in the transmit queue. */
   readonly to: number | undefined;
 }
 
-/** The event with which a frame comes that a fault held up. */
+/** Arrival event of a frame delayed by a fault. */
 const LATE = "late frame";
 
 /**
- * The longest wait between a cause and what followed from it, and how long faults held up frames on the way, µs.
+ * Finds the longest wait in a delivery's cause chain, and the total delay added by faults, µs.
  * @param row the delivery
- * @param fromUs when the message was published
+ * @param fromUs publication time
  */
 export function waitsOf(trace: Trace, row: number, fromUs: number): { slowest: Wait | undefined; lateUs: number } {
   let slowest: Wait | undefined;

@@ -1,35 +1,37 @@
-/** When something happened in a run, in words: by the dates of the log that is played or of the scenario, else from the begin on. */
+/** Phrases simulation times as dates of the replayed log or the scenario, or else as time since the start. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import { scenarioDescription } from "../../scenario/description.ts";
 import { type Dated, logTimeOf } from "./log-time.ts";
 import { type Clock, clockBy, type LogTime, lasting } from "./times.ts";
 
-/** With their length, s. */
 const UNITS = { d: 86_400, h: 3600, min: 60, s: 1 } as const;
 const DAY = /^\d{4}-\d\d-\d\d /;
 
-/** Writes instants of a run, µs. */
+/** Formatters for simulation times given in µs. */
 export interface When {
-  /** "2026-12-15 03:40 UTC"; without dates, the time since the begin: "21 h 40 min". */
+  /** "2026-12-15 03:40 UTC"; without dates, the time since the start: "21 h 40 min". */
   readonly text: Clock;
   /** "at 2026-12-15 03:40 UTC", "after 21 h 40 min". */
   readonly at: Clock;
-  /** What lasted for a while: "after 4 min, for 8 min"; without an end, "from 4 min on". */
+  /** An interval: "after 4 min, for 8 min"; without an end, "from 4 min on". */
   readonly from: (fromUs: number, toUs?: number) => string;
-  /** The same in a story that has told the day of this instant. */
+  /** Formatters that omit the day if it is that of `atUs`. */
   readonly near: (atUs: number) => When;
 }
 
-/** The dates of a run; `undefined`: it has none. */
+/** Returns the dates of a run, if it has any. */
 export function datesOf(built: Dated): LogTime | undefined {
   const { epochMs } = built.scenario.settings;
-  // Who says when a run begins wants to see its dates.
+  // A scenario that sets its epoch is shown with dates.
   const isSaid = epochMs !== Date.parse(scenarioDescription.settings.epoch.default);
   const ofScenario = { zone: "UTC", stretches: [{ fromUs: 0, logMs: epochMs }], periodMs: 1000, speedup: 1 } as const;
   return logTimeOf(built) ?? (isSaid ? ofScenario : undefined);
 }
 
-/** @param dates left out: times count from the run's begin */
+/**
+ * Creates the time formatters for a run.
+ * @param dates if absent, times count from the run's start
+ */
 export function whenBy(dates: LogTime | undefined): When {
   return dates === undefined ? whenOf(elapsed, "after") : whenOf(clockBy(dates), "at");
 }
@@ -53,7 +55,7 @@ function whenOf(text: Clock, before: "at" | "after"): When {
   };
 }
 
-/** The time since a run's begin, in whole seconds: "1 d 4 h 20 min", "5 min 13 s". */
+/** Formats the time since the start in whole seconds: "1 d 4 h 20 min", "5 min 13 s". */
 export function elapsed(atUs: number): string {
   let left = Math.floor(atUs / US_PER_S);
   const parts = Object.entries(UNITS).flatMap(([unit, length]) => {

@@ -1,4 +1,4 @@
-/** Watches a protocol's run for those who will ask why something happened in it. */
+/** Records the trace, estimates and send decisions needed to explain a run. */
 
 import { isSymbolic } from "../../../sim/base/symbols.ts";
 import { measuredBy } from "../../../sim/faults/measured.ts";
@@ -11,24 +11,23 @@ import type { Instant } from "../slices.ts";
 import { type Alarm, listenersIn, recordFor } from "./alarms.ts";
 import { datesOf, type When, whenBy } from "./when.ts";
 
-/** Rows of a trace, of 30 bytes: the most that an explanation takes, beside a run's own memory. Own choice. */
+/** Trace rows (30 bytes each); bounds the extra memory of an explanation. Our choice. */
 export const ROWS_MAX = 2_000_000;
 
-/** An alarm, as far as it is known before a run. */
+/** The part of an alarm that is known before the run. */
 export type Begun = Pick<Alarm, "node" | "beginUs">;
 
 export class Witness {
   readonly built: Built;
-  /** Belongs into the world's description. */
+  /** Must be passed in the World's spec. */
   readonly trace: Trace;
-  /** Belongs among the observers. */
+  /** Must be registered as an observer. */
   readonly record: BeliefRecord;
-  /** Writes the times of stories. */
   readonly when: When;
-  /** Nodes that have to hear of alarms. */
+  /** Nodes that must receive alarms. */
   readonly listeners: ReadonlySet<number>;
   readonly names: readonly string[];
-  /** What nodes see, which is not the truth where a fault is at a sensor. */
+  /** Measured values, which differ from ground truth under a sensor fault. */
   readonly #measured: ReturnType<typeof measuredBy>;
   readonly #comparisons = new Map<string, Comparison | undefined>();
 
@@ -43,7 +42,7 @@ export class Witness {
     this.listeners = listenersIn(built);
   }
 
-  /** Instants at which nodes are to be asked what they think of an alarm's first sample, in the order of time. */
+  /** Returns callbacks, in time order, that query each node's comparison of an alarm's first sample. */
   looks(alarms: readonly Begun[]): readonly Instant[] {
     const looks = alarms.map((one) => ({
       atUs: this.measuredUs(one),
@@ -52,19 +51,19 @@ export class Witness {
     return looks.filter(({ atUs }) => atUs < this.built.world.durationUs).sort((a, b) => a.atUs - b.atUs);
   }
 
-  /** When an alarm's first sample is taken: a labelled one may begin between two. */
+  /** Time of an alarm's first sample; a labelled alarm may begin between samples. */
   measuredUs({ node, beginUs }: Begun): number {
     const sensor = this.built.world.nodes[node]!.sensor!;
     const first = sensor.countBefore(beginUs);
     return first < sensor.count ? sensor.timeUs(first) : Number.POSITIVE_INFINITY;
   }
 
-  /** How the first sample of an alarm compared with what its node had said; `undefined`: not known. */
+  /** How an alarm's first sample compared with the node's last value sent, if recorded. */
   comparisonOf({ node, beginUs }: Begun): Comparison | undefined {
     return this.#comparisons.get(`${node} ${beginUs}`);
   }
 
-  /** What a node's sensor told as an alarm began, and what was true; nothing where it measures no single numbers. */
+  /** Measured and true value at an alarm's start; empty for symbolic sensors. */
   readingsOf({ node, beginUs }: Begun): readonly number[] {
     const sensor = this.built.world.nodes[node]!.sensor!;
     const first = sensor.countBefore(beginUs);

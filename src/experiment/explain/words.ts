@@ -1,4 +1,4 @@
-/** Words of explanations. */
+/** Formats lists, numbers and counts for explanations. */
 import type { BuiltWorld } from "../build/world.ts";
 
 /** "a", "a and b", "a, b and 3 more". */
@@ -8,7 +8,7 @@ export function listed(names: readonly string[], most = 3): string {
   return shown.length < 2 ? (shown[0] ?? "") : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
 }
 
-/** A number with four digits at most: "0.11", "58.25", "12,030". */
+/** At most four significant digits: "0.11", "58.25", "12,030". */
 export function figure(value: number): string {
   return value.toLocaleString("en", { maximumSignificantDigits: 4 });
 }

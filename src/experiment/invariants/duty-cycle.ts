@@ -1,13 +1,13 @@
-/** No node sends for longer than its band allows: a share of any hour, whatever rule the radio follows to keep it. */
+/** Duty-cycle invariant: no node exceeds its band's airtime limit in any hour, however the radio enforces it. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { Violations } from "./violation.ts";
 
-/** An hour less a minute: firmware counts by minutes, and forgets the oldest up to one early (sim/radio/lora/duty-cycle.ts). */
+/** One minute short of an hour: firmware counts per minute and may expire the oldest early (sim/radio/lora/duty-cycle.ts). */
 const WINDOW_US = 59 * 60 * US_PER_S;
 
-/** What a node sent in the last hour. */
+/** A node's frames in the last hour. */
 interface Sent {
   readonly frames: { readonly atUs: number; readonly airtimeUs: number }[];
   sumUs: number;
@@ -22,7 +22,7 @@ export class DutyCycleWatch implements Observer {
     this.#violations = violations;
   }
 
-  /** Before anything happens in it. */
+  /** Call before the first event. */
   begin({ spec, medium }: World): void {
     this.#mostUs = medium.hourlyAirtimeUs ?? Number.POSITIVE_INFINITY;
     this.#sent = spec.nodes.map(() => ({ frames: [], sumUs: 0 }));
@@ -33,7 +33,7 @@ export class DutyCycleWatch implements Observer {
     const sent = this.#sent[node];
     while (sent.frames.length > 0 && sent.frames[0].atUs <= startUs - WINDOW_US)
       sent.sumUs -= sent.frames.shift()!.airtimeUs;
-    // Where silence follows each frame, that of the last is still to come.
+    // Checked before adding this frame: with per-frame off-times, its off-time is still to come.
     if (sent.sumUs > this.#mostUs) {
       const [s, mostS] = [sent.sumUs, this.#mostUs].map((us) => Number((us / US_PER_S).toPrecision(3)));
       this.#violations.add(

@@ -1,7 +1,7 @@
 /**
- * Energy is conserved: what a battery lost is what its node drew. The second is counted here from what can be seen of the node: for how
- * long it was up, and how long its frames were on the air, times the currents of its board. What processors, further parts and listening
- * took is as these say; a receiver that is always on must have listened whenever it did not send.
+ * Energy invariant: the charge a battery lost equals the charge its node drew. The latter is recomputed from observed uptime and airtime,
+ * times the board's currents. Processor, peripheral and listening charge are taken as reported; an always-on receiver must be listening
+ * whenever it is not transmitting.
  */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import { currentsOf, STATE, type State, transmitCurrentA } from "../../../sim/energy/ledger.ts";
@@ -12,27 +12,28 @@ import type { World } from "../../../sim/world.ts";
 import type { Violations } from "./violation.ts";
 
 const RADIO_STATES = [STATE.listen, STATE.sample, STATE.transmit] as const;
-/** Of a battery's charge, and beside it, C: rounding, to a µs at its end. A frame takes a hundred times as much. */
+/**
+ * Rounding tolerance (depletion is rounded to 1 µs): relative to battery capacity, and absolute in C. One frame draws 100 times as much.
+ */
 const ROUNDING = 1e-10;
 const ROUNDING_C = 1e-7;
 
-/** What a radio that rests did is partly booked afterwards: up to so much listening, s. Own choice: the longest sample windows. */
+/** A duty-cycled radio accounts for up to this much listening time late, s. Our choice: the longest sample window. */
 const AFTERWARDS_S = 0.03;
 
-/** What is seen of a node. */
 interface Seen {
   upSinceUs: number;
-  /** Before it went down for the last time, µs. */
+  /** Uptime before the latest shutdown, µs. */
   upUs: number;
-  /** Its last frame. */
+  /** Start and end of the last frame. */
   startUs: number;
   endUs: number;
-  /** What it drew less than at full power, A. */
+  /** Its current saving relative to full power, A. */
   lessA: number;
-  /** On the air before that, µs, and what weaker frames saved, C. */
+  /** Airtime of earlier frames, µs, and charge saved by reduced power, C. */
   airUs: number;
   savedC: number;
-  /** What its battery may have drawn too much or too little, since something is booked afterwards, C. */
+  /** Allowance for deferred accounting, C. */
   owedC: number;
 }
 
@@ -41,7 +42,7 @@ export class EnergyWatch implements Observer {
   readonly #protocol: Protocol;
   #world: World | undefined;
   #seen: Seen[] = [];
-  /** What flows in a node that is up, and what sending adds to it, A. */
+  /** Baseline current of a running node, and the extra current while transmitting, A. */
   #floorA: readonly number[] = [];
   #sendingA: readonly number[] = [];
 
@@ -50,7 +51,7 @@ export class EnergyWatch implements Observer {
     this.#violations = violations;
   }
 
-  /** Before anything happens in it. */
+  /** Call before the first event. */
   begin(world: World): void {
     const { nodes, medium } = world.spec;
     this.#world = world;
@@ -90,7 +91,7 @@ export class EnergyWatch implements Observer {
   copiesOnAir(node: number, startUs: number, _copies: number, airtimeUs: number, atUs: number): void {
     const seen = this.#seen[node];
     seen.airUs += airtimeUs;
-    // The battery gave for the gaps between the copies as well. It gives less until that is made up for.
+    // The battery was also charged for the gaps between copies, and is credited gradually.
     const gapsUs = atUs - startUs - (seen.endUs - seen.startUs) - airtimeUs;
     seen.owedC = Math.max(seen.owedC, (gapsUs * this.#sendingA[node]) / US_PER_S);
   }
@@ -103,14 +104,13 @@ export class EnergyWatch implements Observer {
     this.#look(node, atUs);
   }
 
-  /** Looks at all nodes. */
   lookAtAll(world: World): void {
     for (let node = 0; node < this.#seen.length; node++) this.#look(node, world.kernel.nowUs);
   }
 
   #look(node: number, atUs: number): void {
     const world = this.#world!;
-    // A battery is settled once its node has booted, and copies of a frame are told when the last is over.
+    // A battery is settled only after boot, and frame copies are reported only after the last one.
     if (atUs === this.#seen[node].upSinceUs || world.ledger.radio(node) === STATE.transmit) return;
     this.#lookAtRadio(world, node, atUs);
     const { battery } = world.spec.nodes[node];
@@ -125,7 +125,7 @@ export class EnergyWatch implements Observer {
     );
   }
 
-  /** A radio does one thing at a time, and one that is always on does something at any time. */
+  /** Radio state times must not exceed the uptime; for an always-on radio they must equal it. */
   #lookAtRadio({ ledger, medium, spec }: World, node: number, atUs: number): void {
     const upUs = this.#upUs(node, atUs);
     const onUs = RADIO_STATES.reduce((sum, state) => sum + ledger.residency(node, state, atUs), 0);
@@ -136,7 +136,7 @@ export class EnergyWatch implements Observer {
     this.#violations.add("energy", node, atUs, what);
   }
 
-  /** What a battery lost to its node. */
+  /** Charge that the battery delivered to its node. */
   #lostC({ spec, mortality }: World, node: number, atUs: number): number {
     const { capacityC, leakA } = spec.nodes[node].battery!;
     const leakedC = (leakA * this.#upUs(node, atUs)) / US_PER_S;

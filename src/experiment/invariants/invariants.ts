@@ -1,4 +1,4 @@
-/** Watches whether what must hold in every run does in this one. It changes nothing. */
+/** Checks the invariants of a run (messages, energy, duty cycle, memory, recovery) without affecting it. */
 
 import type { Protocol } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -12,7 +12,7 @@ import { RecoveryWatch } from "./recovery.ts";
 import { type Violation, Violations } from "./violation.ts";
 
 export class Invariants {
-  /** To be given to the world. */
+  /** To be registered with the World. */
   readonly observers: readonly Observer[];
   readonly #violations: Violations;
   readonly #energy: EnergyWatch;
@@ -20,7 +20,7 @@ export class Invariants {
   readonly #memory: MemoryWatch;
   readonly #recovery: RecoveryWatch;
 
-  /** @param isMember whether a node belongs to the audience */
+  /** @param isMember whether a node is a subscriber */
   constructor(spec: WorldSpec, protocol: Protocol, isMember: (node: number) => boolean = () => true) {
     const violations = new Violations(spec.nodes.map(({ name }) => name));
     this.#violations = violations;
@@ -31,19 +31,18 @@ export class Invariants {
     this.observers = [new MessageWatch(spec, violations), this.#energy, this.#dutyCycle, this.#recovery];
   }
 
-  /** The world is built, and nothing has happened in it yet. */
+  /** Call before the first event. */
   begin(world: World): void {
     this.#energy.begin(world);
     this.#dutyCycle.begin(world);
   }
 
-  /** Half of the run is over. */
   half(world: World): void {
     this.#energy.lookAtAll(world);
     this.#memory.half(world);
   }
 
-  /** The run is over: what was found, the first of each kind. */
+  /** Runs the final checks and returns the first violation of each kind. */
   end(world: World): readonly Violation[] {
     this.#energy.lookAtAll(world);
     this.#memory.end(world);

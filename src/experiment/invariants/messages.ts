@@ -1,6 +1,6 @@
 /**
- * Nothing is delivered that was not sent, and nothing twice; who is down says and hears nothing. Once a fault lets nodes read wrong bytes,
- * they hand on what nobody said, and what is delivered is judged no more.
+ * Message invariants: only sent messages are delivered, none twice, and nodes that are down neither send nor receive. Deliveries are no
+ * longer matched once a corruption fault starts.
  */
 import { faultsOf } from "../../../sim/faults/fault.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -11,12 +11,12 @@ export class MessageWatch implements Observer {
   readonly #spec: WorldSpec;
   readonly #violations: Violations;
   readonly #isUp: boolean[];
-  /** Numbers of the messages sent, by who said them and by their time stamps, ms. */
+  /** Message ids by origin and timestamp (ms). */
   readonly #sent = new Map<string, Map<number, number>>();
   #count = 0;
-  /** From when on nodes read wrong bytes, µs. */
+  /** Start of the first corruption fault, µs. */
   readonly #corruptUs: number;
-  /** What each node was handed since it lost its memory. */
+  /** Message ids delivered to each node since it last lost its memory. */
   readonly #got: Set<number>[];
 
   constructor(spec: WorldSpec, violations: Violations) {
@@ -73,7 +73,6 @@ export class MessageWatch implements Observer {
   }
 }
 
-/** A time stamp, ms since the Unix epoch, as people read it. */
 function timeText(timestampMs: number): string {
   const date = new Date(timestampMs);
   return Number.isNaN(date.getTime()) ? `${timestampMs} ms` : date.toISOString();

@@ -1,6 +1,6 @@
 /**
- * After the last fault nodes are heard again. A node that says nothing is not missed, nor is one that nobody heard before: it may be out of
- * reach, or the protocol may not tell the audience of it.
+ * Recovery invariant: nodes reach the subscribers again after the last fault. Exempt are nodes that send nothing and nodes never received
+ * before, which may be out of range or not reported by the protocol.
  */
 import { isOfPower, type WorldFault } from "../../../sim/faults/fault.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -9,15 +9,15 @@ import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Violations } from "./violation.ts";
 
 const US_PER_MIN = 60_000_000;
-/** Within this time after it speaks. Own choice: five times the longest pause before a client of MQTT connects again (reconnectMax). */
+/** Deadline after a node's first message. Our choice: five times MQTT's longest reconnect delay (reconnectMax). */
 const HEARD_WITHIN_US = 10 * US_PER_MIN;
-/** So many messages of a node are not all lost by chance. Own choice. */
+/** This many messages are unlikely to all be lost at random. Our choice. */
 const MESSAGES = 10;
 
 interface Said {
-  /** Before the first fault, the audience heard of it. */
+  /** Whether a subscriber received from it before the first fault. */
   wasHeard: boolean;
-  /** Since the last fault was over: how much it said, when first, and whether any arrived. */
+  /** Since the last fault ended: messages sent, time of the first, and whether any arrived. */
   messages: number;
   sinceUs: number;
   isHeard: boolean;
@@ -29,10 +29,10 @@ export class RecoveryWatch implements Observer {
   readonly #indexByName: ReadonlyMap<string, number>;
   readonly #said: readonly Said[];
   readonly #firstUs: number;
-  /** When the last fault is over, µs; `undefined` where none is, or one is for good: the network may be cut in two. */
+  /** End of the last fault, µs; `undefined` without faults or with a permanent one, which may partition the network. */
   readonly #overUs: number | undefined;
 
-  /** @param isMember whether a node belongs to the audience */
+  /** @param isMember whether a node is a subscriber */
   constructor({ nodes, faults = [] }: WorldSpec, isMember: (node: number) => boolean, violations: Violations) {
     this.#violations = violations;
     this.#isMember = isMember;
@@ -56,7 +56,6 @@ export class RecoveryWatch implements Observer {
     else if (atUs >= this.#overUs) this.#said[from].isHeard = true;
   }
 
-  /** The run is over. */
   end({ ledger, kernel }: World): void {
     const atUs = kernel.nowUs;
     this.#said.forEach(({ wasHeard, messages, sinceUs, isHeard }, node) => {
@@ -70,7 +69,7 @@ export class RecoveryWatch implements Observer {
   }
 }
 
-/** Nobody is cut off by faults that change what nodes measure, which time they have, or who is there. */
+/** Sensor, clock and late-join faults disconnect no node. */
 const CUTS_NOBODY: readonly WorldFault["kind"][] = ["sensor", "clock", "join"];
 
 function overUsOf(fault: WorldFault): number {

@@ -1,7 +1,7 @@
-/** What must hold in every run, whatever the protocol, and how a run says that it did not. Plain data, kept with results. */
+/** The protocol-independent invariants and their violations, as plain data stored with results. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 
-/** By name, what must hold. */
+/** Description of each invariant. */
 export const INVARIANTS = {
   unsent: "nothing is delivered that was not sent",
   twice: "nothing is delivered, or sent, twice",
@@ -14,15 +14,15 @@ export const INVARIANTS = {
 
 export type InvariantName = keyof typeof INVARIANTS;
 
-/** How an invariant was broken for the first time. */
+/** The first violation of an invariant. */
 export interface Violation {
   readonly invariant: InvariantName;
-  /** Of the run. */
+  /** Simulation time. */
   readonly atS: number;
   readonly node: string;
-  /** What the node did, or what became of it: "was handed … twice". */
+  /** Description, with the node as subject: "was handed … twice". */
   readonly what: string;
-  /** How often it was broken. */
+  /** Total number of violations. */
   readonly times: number;
 }
 
@@ -31,7 +31,7 @@ export class Violations {
   readonly #names: readonly string[];
   readonly #found = new Map<InvariantName, { first: Omit<Violation, "times">; times: number }>();
 
-  /** @param names of the nodes */
+  /** @param names node names */
   constructor(names: readonly string[]) {
     this.#names = names;
   }
@@ -45,7 +45,7 @@ export class Violations {
     }
   }
 
-  /** In the order in which they began. */
+  /** In order of first occurrence. */
   all(): readonly Violation[] {
     return [...this.#found.values()].map(({ first, times }) => ({ ...first, times }));
   }

@@ -1,9 +1,7 @@
 /**
- * How much the vectors of one encoder tell those who have another one.
- *
- * The spaces are aligned by Procrustes analysis, as gateways do it, at half of the pairs; the other half judges. Chance parts them, since
- * files have an order: repeats and changes in turn, say. What is published as an error below 1e-5 holds for two copies of one space, of
- * which one is turned.
+ * Measures how well one text encoder's vectors map into another's space.
+ * The spaces are aligned by Procrustes analysis, as gateways do, on half of the pairs and tested on the other half. The split is random
+ * because files may be ordered. The published error below 1e-5 holds for a space and a rotated copy of it.
  */
 import { EigenvalueDecomposition, Matrix } from "ml-matrix";
 import { type Key, keyOf, uniform } from "../../../sim/base/chance.ts";
@@ -21,7 +19,7 @@ import { correlation, correlationInterval } from "./measure.ts";
 import type { Pair } from "./pair.ts";
 import type { AlignmentResult } from "./result.ts";
 
-/** An encoder with its vectors, by text. */
+/** An encoder's vectors, by text. */
 export interface Space {
   readonly name: string;
   readonly dimensions: number;
@@ -29,19 +27,19 @@ export interface Space {
 }
 
 /**
- * Directions that are aligned at most. Own choice: of the STS Benchmark's texts, 14 % are recognised by 100 of them, 27 % by 256 and 32 %
- * by all 512, which takes long. The correlation stays at a tenth.
+ * Our choice: on the STS Benchmark, 14 % of texts are recognised with 100 directions, 27 % with 256 and 32 % with all 512, which is slow.
+ * The correlation stays at 0.1.
  */
 const DIRECTIONS = 256;
-/** Anchors for each direction at least. Own choice: with fewer, the spaces fit by chance. */
+/** Minimum. Our choice: fewer anchors overfit. */
 const ANCHORS_A_DIRECTION = 2;
-/** Directions at least, where the spaces have as many. Own choice: with fewer, they have too little to say. */
+/** Applies if the spaces have that many. Our choice: fewer carry too little information. */
 const DIRECTIONS_LEAST = 100;
 
-/** Pairs that are looked at: each text is compared with each other one. Own choice; more change the result by less than chance does. */
+/** The comparison is quadratic in the texts. Our choice; more pairs change the result by less than the sampling error. */
 const PAIRS_MOST = 2000;
 
-/** @returns `undefined` where there are too few texts to align the spaces by */
+/** Aligns two embedding spaces and tests the fit; `undefined` if there are too few texts. */
 export function alignSpaces(
   from: Space,
   to: Space,
@@ -79,7 +77,7 @@ export function alignSpaces(
   };
 }
 
-/** In an order that the key draws. */
+/** Returns a shuffled copy, deterministic for a key. */
 export function shuffled<T>(list: readonly T[], key: Key): readonly T[] {
   const drawn = list.map((one, i) => ({ one, draw: uniform(key, i) }));
   return drawn.sort((a, b) => a.draw - b.draw).map(({ one }) => one);
@@ -87,7 +85,7 @@ export function shuffled<T>(list: readonly T[], key: Key): readonly T[] {
 
 type Vectors = ReadonlyMap<string, Float64Array>;
 
-/** Vectors of these texts along the directions in which anchors differ most. */
+/** Projects the texts' vectors onto the principal axes of the anchors. */
 function reduced(
   { vectors }: Space,
   anchors: readonly string[],
@@ -99,7 +97,7 @@ function reduced(
   return new Map(texts.map((text) => [text, reduce(units.get(text)!)]));
 }
 
-/** `undefined` where anchors leave directions out: they are too alike. */
+/** `undefined` if the anchors are too similar to span all directions. */
 function alignmentBy(anchors: readonly string[], from: Vectors, to: Vectors): Alignment | undefined {
   try {
     return procrustes(pointsOf(anchors, from), pointsOf(anchors, to), { scaling: true });
@@ -120,13 +118,13 @@ function pointsOf(texts: readonly string[], vectors: Vectors): PointSet {
   return { count: texts.length, dimensions, values };
 }
 
-/** Only directions have a meaning. */
+/** Normalises a vector to length 1; a zero vector stays zero. */
 export function unit(vector: Float32Array): Float64Array {
   const length = Math.sqrt(vector.reduce((sum, component) => sum + component * component, 0));
   return Float64Array.from(vector, (component) => (length === 0 ? 0 : component / length));
 }
 
-/** The judging text whose vector is nearest. */
+/** The test text with the nearest vector. */
 function nearest(vector: Float64Array, texts: readonly string[], vectors: Vectors): string | undefined {
   let [best, least] = [undefined as string | undefined, Number.POSITIVE_INFINITY];
   for (const text of texts) {
@@ -137,14 +135,14 @@ function nearest(vector: Float64Array, texts: readonly string[], vectors: Vector
 }
 
 /*
- * The directions in which vectors differ most (principal components: H. Hotelling, Journal of Educational Psychology 24, 1933). They make
- * spaces of any size comparable, and leave out directions in which anchors say nothing.
+ * Principal component analysis (H. Hotelling, Journal of Educational Psychology 24, 1933) makes spaces of any size comparable and drops
+ * directions in which the anchors do not vary.
  */
 
-/** Maps a vector to its parts along some directions. */
+/** Projects a vector onto a set of axes. */
 type Reduction = (vector: ArrayLike<number>) => Float64Array;
 
-/** @param count of the directions, at most as many as there are dimensions */
+/** @param count number of axes, at most the number of dimensions */
 function principalAxes(points: PointSet, count: number): Reduction {
   const { dimensions } = points;
   const centre = centroid(points);
@@ -160,7 +158,7 @@ function principalAxes(points: PointSet, count: number): Reduction {
     });
 }
 
-/** Up to a factor, which changes no direction. */
+/** Unnormalised; the scale does not affect the eigenvectors. */
 function covariance({ count, dimensions, values }: PointSet): Matrix {
   const sums = new Float64Array(dimensions * dimensions);
   for (let row = 0; row < count; row++) {

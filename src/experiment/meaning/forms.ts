@@ -1,29 +1,29 @@
-/** The forms in which vectors of texts travel, and how far apart two of them are. */
+/** A wire format for text embeddings. */
 import { type Quantisation, quantise } from "../../../models/encoder/text/quantise.ts";
 import { cosineDistance } from "../../../sim/base/cosine.ts";
 import { type PackingName, packings } from "../../../sim/protocol/resonance/vector/catalogue.ts";
 
 export interface Form {
   readonly name: string;
-  /** Left out: components travel as they are. */
+  /** Absent: no quantisation. */
   readonly quantisation?: Quantisation;
   readonly packing: PackingName;
 }
 
 export const FORMS: readonly Form[] = [
   { name: "float32", packing: "float32" },
-  // The specification's rule, which leaves out small components, and the reference encoder's, by which 70 % of them are 0.
+  // The specification's rule (drops small components) and the reference encoder's (70 % zeros).
   { name: "ternary k=0.3", quantisation: { kind: "ternary-deviation", k: 0.3 }, packing: "trit5" },
   { name: "ternary 70 %", quantisation: { kind: "ternary-quantile", sparsity: 0.7 }, packing: "trit5" },
   { name: "binary", quantisation: { kind: "binary" }, packing: "binary" },
 ];
 
-/** Bytes of a vector of this form in a message. */
+/** Size of a vector in a message. */
 export function bytesOf({ packing }: Form, dimensions: number): number {
   return packings[packing].byteLength(dimensions, dimensions);
 }
 
-/** The vector as who receives it has it. */
+/** Returns the vector as the receiver decodes it. */
 export function formed(vector: Float32Array, { quantisation }: Form): Float32Array | Int8Array {
   return quantisation === undefined ? vector : quantise(vector, quantisation);
 }

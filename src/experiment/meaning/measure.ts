@@ -1,4 +1,4 @@
-/** What a semantic filter does with pairs of texts, by the distances of their vectors. */
+/** Error rates of a semantic filter on text pairs, from the distances of their embeddings. */
 import { exp, ln } from "../../../sim/base/maths.ts";
 import { meanOf } from "../statistics/averages.ts";
 import type { Interval } from "../statistics/interval.ts";
@@ -6,32 +6,32 @@ import { shareInterval } from "../statistics/share.ts";
 import { isDifferent, isSame, type Pair } from "./pair.ts";
 import type { Operation, WantedOperation } from "./result.ts";
 
-/** Thresholds of the curve: from 0 to 1 in so many steps. */
+/** Threshold steps from 0 to 1. */
 const STEPS = 40;
-/** Of the normal distribution, for 95 %. */
+/** Normal quantile for 95 % confidence. */
 const Z = 1.96;
 
-/** Distances of the pairs whose meanings differ, and of those with the same meaning, each ascending. */
+/** Distances of pairs with different and with equal meaning, each ascending. */
 interface Parted {
   readonly different: readonly number[];
   readonly same: readonly number[];
 }
 
-/** @param distances one for each pair */
+/** Splits the distances (one per pair) by the pairs' class. */
 export function partedBy(pairs: readonly Pair[], distances: readonly number[]): Parted {
   const of = (isPart: (pair: Pair) => boolean) =>
     distances.filter((_, i) => isPart(pairs[i]!)).toSorted((a, b) => a - b);
   return { different: of(isDifferent), same: of(isSame) };
 }
 
-/** Changes missed against repeats sent. */
+/** Returns missed changes against sent repeats for each threshold. */
 export function curveOf(parted: Parted): readonly Operation[] {
   return Array.from({ length: STEPS + 1 }, (_, step) => operationAt(step / STEPS, parted));
 }
 
 /**
- * The largest threshold at which at most this share of changes is missed, in thousandths; a negative one where even equal vectors are
- * too many, so that everything is sent.
+ * Finds the largest threshold, in steps of 0.001, that misses at most the share `mayMiss` of changes. It is negative (send everything) if
+ * even 0 misses too many.
  */
 export function wantedOperation(mayMiss: number, parted: Parted): WantedOperation {
   const operation = operationAt(thresholdFor(mayMiss, parted), parted);
@@ -43,14 +43,14 @@ export function wantedOperation(mayMiss: number, parted: Parted): WantedOperatio
 }
 
 function thresholdFor(mayMiss: number, { different }: Parted): number {
-  // One more would be missed at this distance. A distance equal to the threshold is no news.
+  // At this distance one more would be missed: a distance equal to the threshold is suppressed.
   const limit = different[Math.floor(mayMiss * different.length)] ?? 2;
   return (Math.ceil(limit * 1000) - 1) / 1000;
 }
 
 /**
- * How many repeats are sent where the wanted share of changes is missed. Chance has chosen the repeats, and the changes that set the
- * threshold. Both intervals are joined by the method of variance estimates recovery (as Y. Tang describes it, arXiv 2110.12636, 2021).
+ * Confidence interval of the share of repeats sent at the target miss rate. Combines the sampling errors of the repeats and of the
+ * threshold by the method of variance estimates recovery (Y. Tang, arXiv 2110.12636, 2021).
  */
 function priceInterval(sent: number, mayMiss: number, parted: Parted): Interval {
   const atThreshold = intervalOf(sent, parted.same.length);
@@ -82,7 +82,7 @@ function intervalOf(share: number, of: number): Interval {
   return shareInterval([{ hits: Math.round(share * of), of }])!;
 }
 
-/** Pearson's correlation; 0 where one of both never changes. */
+/** Pearson's correlation; 0 if either series is constant. */
 export function correlation(a: readonly number[], b: readonly number[]): number {
   const [meanA, meanB] = [meanOf(a), meanOf(b)];
   let [both, squareA, squareB] = [0, 0, 0];
@@ -94,7 +94,7 @@ export function correlation(a: readonly number[], b: readonly number[]): number 
   return squareA === 0 || squareB === 0 ? 0 : both / Math.sqrt(squareA * squareB);
 }
 
-/** Where the correlation of all such pairs lies, by R. Fisher's transformation (Metron 1, 1921). */
+/** 95 % confidence interval of a correlation, by R. Fisher's transformation (Metron 1, 1921). */
 export function correlationInterval(found: number, pairs: number): Interval {
   if (pairs <= 3) return { low: -1, high: 1 };
   const radius = Z / Math.sqrt(pairs - 3);

@@ -1,10 +1,8 @@
 /**
- * What an observer can read of vectors that a device has disguised by a secret rotation, before it sends them to a cloud that computes
- * with them.
- *
- * A rotation keeps the angles between vectors: that is why the cloud can compute with them. So the observer who knows some texts and
- * their disguised vectors compares how alike an unknown vector is to those, with how alike each text that he can think of is to the known
- * texts. He needs to find no rotation. (Known-plaintext attacks on rotated data: K. Liu, C. Giannella, H. Kargupta, PKDD 2006.)
+ * Measures what an eavesdropper learns from embeddings that a device hides by a secret rotation before sending them to a cloud service.
+ * Rotation preserves angles, which is why the cloud can compute on them. An eavesdropper with some known texts and their vectors can
+ * therefore match an unknown vector's similarities to those against each candidate text's, without recovering the rotation (K. Liu, C.
+ * Giannella, H. Kargupta, PKDD 2006).
  */
 import { quantise } from "../../../models/encoder/text/quantise.ts";
 import { deriveKey, keyOf, normals } from "../../../sim/base/chance.ts";
@@ -17,16 +15,16 @@ import { correlation } from "./measure.ts";
 import type { Pair } from "./pair.ts";
 import type { ObserverResult } from "./result.ts";
 
-/** How many texts the observer knows. Own choice; as many others have to be left for him to name. */
+/** Numbers of known texts to try. Our choice; at least as many must remain to be identified. */
 const KNOWN = [3, 10, 30, 100];
 
 type Vector = ArrayLike<number>;
 
-/** What a device does to a vector that it has turned. */
+/** Processing applied after the rotation. */
 interface Disguise {
   readonly name: string;
   of(turned: Float64Array, noise: Float64Array): Vector;
-  /** The cosine that two disguised vectors have on average, by that of the vectors. The observer knows it: only the rotation is secret. */
+  /** Expected cosine of two processed vectors, given the original cosine. Public: only the rotation is secret. */
   readonly cosineOf: (cosine: number) => number;
 }
 
@@ -35,7 +33,8 @@ const DISGUISES: readonly Disguise[] = [
   {
     name: "its signs",
     of: (turned) => quantise(turned, { kind: "binary" }),
-    // Signs differ as often as a random plane parts the vectors: M. Goemans, D. Williamson, Journal of the ACM 42(6), 1995.
+    // Signs differ with the probability that a random plane separates the vectors: M. Goemans, D. Williamson, Journal of the ACM 42(6),
+    // 1995.
     cosineOf: (cosine) => 1 - (2 / Math.PI) * angleOf(cosine, Math.sqrt(Math.max(0, 1 - cosine * cosine))),
   },
   {
@@ -51,7 +50,7 @@ const DISGUISES: readonly Disguise[] = [
   },
 ];
 
-/** One result for each disguise. Which texts are known is drawn. */
+/** Returns one result per obfuscation. The known texts are chosen at random. */
 export function observed({ name, dimensions, vectors }: Space, pairs: readonly Pair[]): readonly ObserverResult[] {
   const key = keyOf("observer", "encoder");
   const rotation = randomRotation(deriveKey(key, "rotation"), dimensions);
@@ -80,7 +79,7 @@ export function observed({ name, dimensions, vectors }: Space, pairs: readonly P
   });
 }
 
-/** Who knows the first texts names the others, each as the text whose likeness to the known ones is most like its own. */
+/** Identifies each remaining text by its similarity profile against the first `known` texts. */
 function namedBy(own: readonly Vector[], seen: readonly Vector[], known: number, { cosineOf }: Disguise) {
   const profilesOf = (vectors: readonly Vector[]) =>
     vectors.slice(known).map((one) => vectors.slice(0, known).map((other) => 1 - distanceOf(one, other)));

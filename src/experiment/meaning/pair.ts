@@ -1,4 +1,4 @@
-/** Pairs of texts, each with a judgement of how alike their meanings are. */
+/** Two texts with a score for their semantic similarity. */
 export interface Pair {
   readonly first: string;
   readonly second: string;
@@ -8,9 +8,9 @@ export interface Pair {
 
 /** The scale of the STS Benchmark (D. Cer et al., SemEval-2017 Task 1). */
 export const SCORE_MAX = 5;
-/** From here on only unimportant details differ: whoever knows one text learns nothing from the other. */
+/** From this score on, only unimportant details differ. */
 const SAME_FROM = 4;
-/** Up to here no more than some details are shared: the other text is news. */
+/** Up to this score, at most some details are shared. */
 const DIFFERENT_TO = 2;
 
 export const isSame = ({ score }: Pair): boolean => score >= SAME_FROM;

@@ -1,97 +1,97 @@
-/** How well encoders of texts notice what people notice. Shares are from 0 to 1, intervals hold with 95 %. */
+/** Result types for comparing text encoders with similarity scores. Shares are from 0 to 1; intervals are 95 % confidence intervals. */
 import type { Interval } from "../statistics/interval.ts";
 
-/** What a semantic filter with this threshold does. */
+/** Error rates of a semantic filter at one threshold. */
 export interface Operation {
-  /** θ, a cosine distance: what is farther from the last text is sent. */
+  /** θ, a cosine distance: a text farther from the last one is sent. */
   readonly threshold: number;
-  /** Share of the pairs with different meanings whose second text stays unsent. */
+  /** Share of different-meaning pairs whose second text is suppressed. */
   readonly changesMissed: number;
-  /** Share of the pairs with the same meaning whose second text is sent. */
+  /** Share of same-meaning pairs whose second text is sent. */
   readonly repeatsSent: number;
 }
 
-/** The largest threshold that misses no more changes than wanted. */
+/** The largest threshold that meets the target miss rate. */
 export interface WantedOperation extends Operation {
   readonly changesMissedInterval: Interval;
   readonly repeatsSentInterval: Interval;
 }
 
-/** An encoder whose vectors travel in one form. */
+/** Result for one encoder and vector format. */
 export interface EncoderResult {
-  /** Encoder and form: "use-lite, binary". */
+  /** Encoder and format: "use-lite, binary". */
   readonly name: string;
   readonly encoder: string;
-  /** `wasm` or `native`; left out unless the encoder is neural. */
+  /** `wasm` or `native`; neural encoders only. */
   readonly backend?: string;
   readonly packing: string;
   readonly dimensions: number;
-  /** Of a vector in a message. */
+  /** Size of a vector in a message. */
   readonly bytes: number;
-  /** Mean of what encoding a text costs a node; a multiply-accumulate is two. */
+  /** Mean operations per text; a multiply-accumulate counts as two. */
   readonly operations: number;
-  /** Pearson's, between the likeness of vectors and the score. */
+  /** Pearson's correlation of vector similarity and score. */
   readonly correlation: number;
   readonly correlationInterval: Interval;
   readonly curve: readonly Operation[];
   readonly wanted: WantedOperation;
 }
 
-/** How much one encoder's vectors tell those who have another one, after both spaces were aligned. */
+/** How well one encoder's vectors match another's after alignment. */
 export interface AlignmentResult {
   readonly from: string;
   readonly to: string;
-  /** Texts by which the spaces were aligned; all others judge. */
+  /** Texts used for the alignment; the others are the test set. */
   readonly anchors: number;
-  /** Misfit of the spaces at texts that are no anchors: 0 is perfect, 1 is what a zero vector gives. */
+  /** Residual on the test set: 0 is perfect, 1 equals a zero vector's. */
   readonly residual: number;
-  /** Pairs that judge: the first text is encoded by one encoder, the second by the other. */
+  /** Test pairs; each encoder encodes one of the two texts. */
   readonly pairs: number;
   readonly correlation: number;
   readonly correlationInterval: Interval;
   /** The same pairs with the second encoder on both sides. */
   readonly correlationWithin: number;
-  /** Share of texts whose aligned vector is nearest to the other encoder's vector of the same text, among all that judge. */
+  /** Share of test texts whose aligned vector is nearest to the other encoder's vector of the same text. */
   readonly recognised: number;
-  /** How many texts that is out of. */
+  /** Number of test texts. */
   readonly texts: number;
 }
 
-/** What an observer reads of vectors that were turned by a secret rotation, and what they are still good for. */
+/** Leakage and remaining utility of secretly rotated vectors. */
 export interface ObserverResult {
   readonly encoder: string;
-  /** What a device sends of the turned vector. */
+  /** Which part of the rotated vector is sent. */
   readonly travels: string;
-  /** By how many texts he knows. */
+  /** One entry per number of known texts. */
   readonly named: readonly {
     readonly known: number;
-    /** Of the other texts, those that he names rightly. */
+    /** Share of the other texts identified correctly. */
     readonly share: number;
     readonly interval: Interval;
-    /** How many others there are. */
+    /** Number of other texts. */
     readonly texts: number;
   }[];
-  /** Pearson's, between the likeness of two vectors as they travel and the score of their texts. */
+  /** Pearson's correlation of the transmitted vectors' similarity and the score. */
   readonly correlation: number;
 }
 
 export interface EncodersResult {
   readonly pairs: {
-    /** Name of the file, or what stands for it. */
+    /** File name or label. */
     readonly source: string;
-    /** Whether a language model gave the scores. Of a file nobody can tell: `null`. */
+    /** Source of the scores; `null` (unknown) for a file. */
     readonly labelledBy: "a language model" | null;
     readonly count: number;
     readonly different: number;
     readonly same: number;
-    /** Mean length of a text in UTF-8: what sending it instead of a vector takes. */
+    /** Mean UTF-8 length of a text, for comparison with the vector size. */
     readonly textBytes: number;
   };
-  /** The share of changes that may be missed. */
+  /** Target miss rate for changes. */
   readonly mayMiss: number;
   readonly encoders: readonly EncoderResult[];
-  /** Of each two encoders; none where there are too few texts to align them by. */
+  /** One per pair of encoders; empty if there are too few texts. */
   readonly alignments: readonly AlignmentResult[];
-  /** Left out: nobody asked. */
+  /** Present only if requested. */
   readonly observers?: readonly ObserverResult[];
 }

@@ -1,4 +1,4 @@
-/** The true error of each node's alignment, which the simulator knows and the node does not. */
+/** Records the ground-truth error of each node's embedding alignment. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -11,7 +11,7 @@ const ALIGNED_SHARE = 0.95;
 export class AlignmentRecord implements Observer {
   /** Whether the protocol aligns embedding spaces at all. */
   isUsed = false;
-  /** When the network was first aligned, or NaN. */
+  /** Time at which the network was first aligned, or NaN. */
   alignedUs = Number.NaN;
   /** Cosine error of each node's rotation; NaN where it has none. */
   private readonly errors: Float64Array;
@@ -20,11 +20,11 @@ export class AlignmentRecord implements Observer {
   private readonly gateways: ReadonlySet<number>;
   private aligned = 0;
   private alive = 0;
-  /** Nodes that have yet to boot: the network is not aligned without them. */
+  /** Nodes yet to boot; they count as unaligned. */
   private unbooted: number;
   private readonly hasBooted: Uint8Array;
 
-  /** @param gateways they define the common space, and are not counted */
+  /** @param gateways these define the common space and are not counted */
   constructor(nodes: number, gateways: ReadonlySet<number>) {
     this.errors = new Float64Array(nodes).fill(Number.NaN);
     this.isAligned = new Uint8Array(nodes);
@@ -65,7 +65,7 @@ export class AlignmentRecord implements Observer {
     return Number.isNaN(this.alignedUs) ? null : this.alignedUs / US_PER_S;
   }
 
-  /** Share of the living nodes that are aligned now; `null` where nothing is aligned or none lives. */
+  /** Share of live nodes that are aligned; `null` if alignment is unused or no node is alive. */
   get share(): number | null {
     return this.isUsed && this.alive > 0 ? this.aligned / this.alive : null;
   }
@@ -75,7 +75,10 @@ export class AlignmentRecord implements Observer {
     return quantilesOf(this.errors.filter((error) => !Number.isNaN(error)));
   }
 
-  /** The mean error by distance from the gateway. @param nextHop a node's parent in the routing tree */
+  /**
+   * Mean error by hop count from the gateway.
+   * @param nextHop a node's parent in the routing tree
+   */
   errorByHops(nextHop: (node: number) => number | undefined): { readonly [hops: string]: number } {
     const sums = new Map<number, { sum: number; count: number }>();
     this.errors.forEach((error, node) => {

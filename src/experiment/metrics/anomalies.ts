@@ -1,4 +1,4 @@
-/** The cost of silence at its source: anomalous samples, and whole alarm windows, that never left their node. */
+/** Counts the anomalous samples and alarm windows that were suppressed at their source. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { World } from "../../../sim/world.ts";
 import type { RunRecord } from "./record.ts";
@@ -13,7 +13,7 @@ export interface Anomalies {
   missedWindows: number;
 }
 
-/** Compares what was sent with the truth; `undefined` where the sensor knows no truth. */
+/** Compares the samples sent with ground truth; `undefined` if no sensor has alarm windows. */
 export function anomaliesOf(world: World, record: RunRecord): Anomalies | undefined {
   const { nodes, warmupUs } = world.spec;
   if (nodes.every(({ sensor }) => sensor?.windows === undefined)) return undefined;
@@ -30,7 +30,7 @@ export function anomaliesOf(world: World, record: RunRecord): Anomalies | undefi
   return counts;
 }
 
-/** Samples that a node took after the warm-up and before the end of the run or its own. */
+/** Counts the samples that a node took after the warm-up while it was up. */
 export function samplesTaken(world: World, node: number): number {
   const { sensor, bootUs } = world.spec.nodes[node];
   if (sensor === undefined) return 0;
@@ -45,7 +45,7 @@ export function samplesTaken(world: World, node: number): number {
   );
 }
 
-/** A node that the sun brings back has no end of its own: what it misses while it is down, it misses. */
+/** Solar nodes that recover are counted to the end; anomalies during their outages are missed. */
 function endOf(world: World, node: number): number {
   return Math.min(world.diedUs[node], world.spec.durationUs);
 }
@@ -70,7 +70,7 @@ function countSamples(
   }
 }
 
-/** A window counts where it begins after the warm-up and the node took a sample in it, and is missed where it sent none of those. */
+/** A window counts if it begins after the warm-up and contains a sample. It is missed if none of its samples was sent. */
 function countWindows(
   sensor: SensorSeries,
   first: number,

@@ -1,27 +1,27 @@
-/** How fast language models write: what their machines note of tokens. */
+/** Measures the token rate and response time of language models. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { AskedAnswers } from "../../../sim/protocol/mesh/protocol-model.ts";
 import { Column } from "./column.ts";
 
-/** A token that takes so many times as long as any before will not come: own choice. */
+/** A token is considered lost after this multiple of the longest wait so far. Our choice. */
 const LOST_AFTER_TIMES = 10;
 
 export class Answers {
-  /** `undefined` where no language model runs. */
+  /** `undefined` if no language model runs. */
   asked: AskedAnswers | undefined;
-  /** From a question to the first token of its answer. */
+  /** Time to first token. */
   readonly firstTokenS = new Column();
-  /** Tokens that were written, first ones included. */
+  /** Tokens generated, including first tokens. */
   tokens = 0;
-  /** Those that were waited for while others of their answer were there. */
+  /** Tokens after the first of each answer. */
   private further = 0;
-  /** Time in which any answer was being written, µs. */
+  /** Time during which any answer was being generated, µs. */
   private writingUs = 0;
   private longestUs = 0;
   private lastUs = 0;
 
-  /** @param amount how long it took, µs */
+  /** @param amount duration, µs */
   noted(fact: Fact, atUs: number, amount = 0): void {
     if (fact === "first-token") {
       this.tokens++;
@@ -30,13 +30,13 @@ export class Answers {
       this.tokens++;
       this.further++;
     } else if (fact !== "given-up") return;
-    // Conversations overlap: their time counts once.
+    // Overlapping conversations count their time once.
     if (fact !== "first-token") this.writingUs += Math.min(amount, atUs - this.lastUs);
     this.longestUs = Math.max(this.longestUs, amount);
     this.lastUs = atUs;
   }
 
-  /** Tokens a second while answers were written, of all users together; null where none was. */
+  /** Tokens per second of generation time, over all users; null if there were none. */
   tokensPerS(endUs: number): number | null {
     if (this.further === 0) return null;
     const silentUs = endUs - this.lastUs;
@@ -44,10 +44,7 @@ export class Answers {
     return (this.further * US_PER_S) / (this.writingUs + lostUs);
   }
 
-  /**
-   * From a question to the last token of its answer, s; null where no answer got beyond its first token. A run may end within an answer:
-   * the rest of it is taken to be written as fast.
-   */
+  /** Time from a question to its last token, s, extrapolated at the measured rate; null if no answer got past its first token. */
   wholeS(endUs: number): number | null {
     const rate = this.tokensPerS(endUs);
     const firstS = this.firstTokenS.quantiles()?.p50;
@@ -55,7 +52,7 @@ export class Answers {
     return firstS + ((this.asked.tokens - 1) * this.asked.users) / rate;
   }
 
-  /** What each token of whole answers takes, its share of the question included, of all users together, s; null as {@link wholeS}. */
+  /** {@link wholeS} per token, over all users, s; null in the same cases. */
   wholeTokenS(endUs: number): number | null {
     const wholeS = this.wholeS(endUs);
     return wholeS && wholeS / (this.asked!.users * this.asked!.tokens);

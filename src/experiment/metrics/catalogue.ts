@@ -1,4 +1,4 @@
-/** All metrics as data, in the order in which results hold them. A new one is a declaration in its group's file. */
+/** Catalogue of all metrics, in result order. To add one, declare it in its group's file. */
 import type { Metrics } from "../result.ts";
 import type { MetricDescription } from "./declaration.ts";
 import { ALIGNMENT } from "./declared/alignment.ts";

@@ -1,28 +1,24 @@
-/** Offered load: how much of the channel around each node its neighbourhood asks for. */
+/** Offered load on the channel around each node. */
 import { mediumOf } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Traffic } from "./traffic.ts";
 
-/** Above this share contention decides who is heard (pure ALOHA is at its best at 0.5; Abramson 1970). */
+/** Contention dominates above this load (pure ALOHA peaks at 0.5; Abramson 1970). */
 const CONGESTED = 0.5;
 
-/** The offered load of all nodes. */
 export interface ChannelLoad {
   readonly mean: number;
   readonly max: number;
-  /** The node with the largest load. */
+  /** Index of the node with the highest load. */
   readonly busiest: number;
 }
 
 /**
- * The offered load around each node, as a share of the time after the warm-up.
- *
- * The collision domain of a node is itself and, by radio, every transmitter that it can lock on where nothing disturbs it;
- * over a shared medium, its neighbours; over links of its own, nobody else. Its load is the sum, over the domain, of the
- * time that each transmitter had the channel (frames, acknowledgements, repetitions, strobes with their gaps) and of the
- * time that its dropped frames would have taken: those that found the queue full or the channel never free, each as long as
- * that node's frames were on average (with their copies; where it began none, as all nodes' were). Transmitters that do not
- * hear each other add up, so a load may exceed 1. `undefined` where transmissions take no time.
+ * Computes the offered load per collision domain, as a share of the time after the warm-up; `undefined` if transmissions take no time.
+ * A node's domain is itself plus every transmitter it can receive without interference (radio), its neighbours (shared medium) or nothing
+ * (dedicated links). The load sums each transmitter's channel time (frames, ACKs, retries, strobes with gaps) and the time its dropped
+ * frames (queue full, channel access failure) would have taken, at that node's mean frame time including copies, or the network's mean if
+ * it sent none. Hidden terminals add up, so the load may exceed 1.
  */
 export function channelLoadOf(spec: WorldSpec, traffic: Traffic): ChannelLoad | undefined {
   const { nodes, durationUs, warmupUs = 0 } = spec;
@@ -45,7 +41,7 @@ export function channelLoadOf(spec: WorldSpec, traffic: Traffic): ChannelLoad | 
   return { mean: sum / nodes.length / measuredUs, max: loadUs[busiest] / measuredUs, busiest };
 }
 
-/** What a reader must know where the channel, rather than the protocol, decides; or nothing. */
+/** Returns a warning if congestion, not the protocol, dominates the result. */
 export function loadWarning(protocol: string, spec: WorldSpec, load: ChannelLoad | undefined): string | undefined {
   if (load === undefined || load.max <= CONGESTED) return undefined;
   const { name } = spec.nodes[load.busiest];

@@ -1,37 +1,36 @@
-/** How well nodes that keep a rhythm agree: looked at from outside, by a clock that none of them has. */
+/** Measures the phase coherence of the nodes' oscillators against simulation time. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { agreementOf, fraction, wrap } from "../../../sim/protocol/resonance/por/phase.ts";
 
-/** Nodes whose phases are kept for drawing, at most. */
+/** Maximum number of nodes whose phases are kept for plots. */
 const NODES_SHOWN = 48;
-/** A network counts as locked once this share of its living nodes is in step: of many, one may have just booted. */
+/** The network is locked once this share of live nodes is; in a large one, some may have just booted. */
 const LOCKED_SHARE = 0.95;
-/** Beside the even looks, the time to a next one, as a share of the run so far, and at least: locking is quick at first. */
+/** Spacing of extra snapshots, as a share of elapsed time and as a minimum, to resolve the fast initial locking. */
 const EARLY_SHARE = 0.05;
 const EARLY_US = US_PER_S;
 const NO_RHYTHM = -1;
-/** Of an even spread of phases nothing is left in the middle: below this the middle is chance. */
+/** Below this order parameter the mean phase is undefined (evenly spread phases). */
 const MIDDLE_EXISTS = 1e-9;
 
-/** The agreement at one instant. */
 export interface Look {
   readonly atUs: number;
-  /** Kuramoto's r over the nodes that keep a rhythm. */
+  /** Kuramoto's r over the nodes with a running oscillator. */
   readonly orderParameter: number;
-  /** Share of the living nodes that are in step by their own judgement. */
+  /** Share of live nodes that consider themselves phase-locked. */
   readonly inStepShare: number;
-  /** By how much each of the shown nodes is ahead of the middle, µs; NaN of those without a rhythm. */
+  /** Lead of each plotted node over the mean phase, µs; NaN without an oscillator. */
   readonly aheadUs: Float64Array;
 }
 
 export class CoherenceRecord implements Observer {
-  /** Nodes whose phases are kept: all, or evenly chosen ones. */
+  /** Nodes whose phases are kept: all, or an evenly spaced subset. */
   readonly shown: readonly number[];
   readonly looks: Look[] = [];
-  /** When the network was first in step, or NaN. */
+  /** Time at which the network first locked, or NaN. */
   lockedUs = Number.NaN;
-  /** Sum and number of the nodes' squared distances from the middle since then. */
+  /** Sum and count of squared offsets from the mean phase since then. */
   squaresUs2 = 0;
   errors = 0;
   private readonly beatUs: Float64Array;
@@ -42,7 +41,7 @@ export class CoherenceRecord implements Observer {
   private alive: number;
   private earlyLookUs = 0;
 
-  /** @param nodes how many there are, gateways included */
+  /** @param nodes node count, including gateways */
   constructor(nodes: number) {
     const shown = Math.min(nodes, NODES_SHOWN);
     this.shown = Array.from({ length: shown }, (_, i) => Math.floor((i * nodes) / shown));
@@ -71,20 +70,20 @@ export class CoherenceRecord implements Observer {
     this.periodUs[node] = NO_RHYTHM;
   }
 
-  /** A node that was dead is up again. */
+  /** Handles the restart of a dead node. */
   booted(node: number): void {
     if (this.isDead[node] === 0) return;
     this.isDead[node] = 0;
     this.alive++;
   }
 
-  /** Share of the running nodes that are locked now; `null` where none keeps a rhythm. */
+  /** Share of running oscillators that are locked; `null` if there are none. */
   get lockedShare(): number | null {
     const running = this.periodUs.filter((period) => period > 0).length;
     return running === 0 ? null : this.inStep / running;
   }
 
-  /** Looks at all phases at the present instant, one of many that are evenly spread over the run. */
+  /** Takes one of the evenly spaced phase snapshots. */
   look(nowUs: number): void {
     this.lookAt(nowUs, true);
   }

@@ -1,11 +1,11 @@
-/** A growing column of numbers, for results that come one by one. */
+/** A growable array of float64 values. */
 import type { Quantiles } from "./quantities.ts";
 
 export class Column {
   private data: Float64Array;
   length = 0;
 
-  /** @param capacity room for so many to begin with, at least 1 */
+  /** @param capacity initial capacity, at least 1 */
   constructor(capacity = 256) {
     this.data = new Float64Array(capacity);
   }
@@ -32,13 +32,13 @@ export class Column {
     return this.data.subarray(0, this.length);
   }
 
-  /** Of the values, each divided by `unit`. */
+  /** Quantiles of the values divided by `unit`. */
   quantiles(unit = 1): Quantiles | null {
     return quantilesOf(this.values().map((value) => value / unit));
   }
 }
 
-/** Quantiles of a sample by the nearest rank; `null` where it is empty. Changes nothing. */
+/** Nearest-rank quantiles of a sample; `null` if it is empty. Does not modify the input. */
 export function quantilesOf(values: Float64Array): Quantiles | null {
   const count = values.length;
   if (count === 0) return null;

@@ -1,22 +1,22 @@
-/** Metrics as flat columns: each of their numbers by its path, such as "latencyS.p50", for tables and databases. */
+/** Flattens metrics into columns named by path, such as "latencyS.p50", for tables and databases. */
 import { METRICS, type MetricName } from "./catalogue.ts";
 import type { Values } from "./declaration.ts";
 
-/** A number of a metric, or a flag. */
+/** One numeric or boolean component of a metric. */
 export interface MetricColumn {
-  /** Where it is in a result's metrics: names with dots between them. */
+  /** Dotted path in a result's metrics. */
   readonly path: string;
   readonly metric: MetricName;
   /** "" for counts, shares and flags. */
   readonly unit: string;
   readonly doc: string;
-  /** Whether it is true or false rather than a number. */
+  /** Boolean rather than numeric. */
   readonly isFlag: boolean;
 }
 
 interface Part {
   readonly doc: string;
-  /** Left out: the metric's own. */
+  /** Default: the metric's unit. */
   readonly unit?: string;
   readonly isFlag?: true;
 }
@@ -29,7 +29,7 @@ const TIME_QUANTILES = {
   max: { doc: "maximum" },
 };
 
-/** What each kind of value consists of, in the order in which results hold it. */
+/** Components of each value type, in result order. */
 const PARTS: {
   readonly [type in Exclude<keyof Values, "number" | "counts">]: {
     readonly [part in keyof Required<Values[type]>]: Part;
@@ -65,12 +65,12 @@ const PARTS: {
   onAir: { frames: { doc: "frames" }, bytes: { doc: "bytes", unit: "B" }, airtimeS: { doc: "airtime", unit: "s" } },
 };
 
-/** Every column that is known before a run, in the order of results. Counts by names that turn up in runs come beside. */
+/** All columns known before a run, in result order. Excludes counters whose names arise at run time. */
 export const METRIC_COLUMNS: readonly MetricColumn[] = (Object.keys(METRICS) as MetricName[]).flatMap(columnsOf);
 
 const BY_PATH = new Map(METRIC_COLUMNS.map((column) => [column.path, column]));
 
-/** The column at a path, counts by name ("losses.collision") included; `undefined` where no metric has it. */
+/** Looks up a column by path, including named counters ("losses.collision"). */
 export function metricColumn(path: string): MetricColumn | undefined {
   const known = BY_PATH.get(path);
   const [metric, name] = [path.slice(0, path.indexOf(".")), path.slice(path.indexOf(".") + 1)];

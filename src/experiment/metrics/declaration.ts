@@ -1,10 +1,9 @@
-/** How a metric is declared: once, as data from which its type, its value, its rows, its columns and its documentation follow. */
+/** Types for declaring a metric once; its type, value, table rows, columns and documentation are derived from that. */
 import type { ByLayer, ChannelLoadShares, EnergyByState, Life, OnAir, Quantiles, TimeQuantiles } from "./quantities.ts";
 
-/** What a metric's value may be. */
 export interface Values {
   readonly number: number;
-  /** Numbers by names that turn up in a run. */
+  /** Counters whose names arise at run time. */
   readonly counts: { readonly [name: string]: number };
   readonly quantiles: Quantiles;
   readonly timeQuantiles: TimeQuantiles;
@@ -15,38 +14,38 @@ export interface Values {
   readonly onAir: OnAir;
 }
 
-/** A metric as data: all but how it is computed. */
+/** A metric's metadata, without its computation. */
 export interface MetricDescription {
   readonly type: keyof Values;
-  /** Of its numbers; left out for counts and shares. */
+  /** Absent for counts and shares. */
   readonly unit?: "B" | "J" | "s" | "d" | "µs";
   /** Its definition, in Markdown. */
   readonly doc: string;
-  /** Whether it is `null` where it is undefined. */
+  /** Whether the value may be `null`. */
   readonly isOptional?: true;
-  /** What the table shows of it; left out: nothing. */
+  /** Rows in the results table; default: none. */
   readonly rows?: readonly MetricRow[];
 }
 
-/** A row of the table. */
+/** A row of the results table. */
 export interface MetricRow {
   readonly label: string;
-  /** Which of the value's numbers it shows, where there are several: "p50". */
+  /** Component to show, e.g. "p50". */
   readonly at?: string;
   readonly as: Shown;
   /** Shows the number as a share of this metric. */
   readonly per?: string;
-  /** What stands for the unit; left out: the metric's own, or "%". */
+  /** Unit label; default: the metric's unit, or "%". */
   readonly unit?: string;
 }
 
 /**
- * How numbers are shown. A `count` is compared with other protocols', a `size` (of the world) is not, and `events` only where
- * there are enough of them. A `time` or an `energy` is scaled to a unit that fits; a `number` keeps its own.
+ * Number format. A `count` is compared between protocols, a `size` (of the network) is not, and `events` only if there are enough. A `time`
+ * or `energy` is scaled to a suitable unit; a `number` is not.
  */
 export type Shown = "count" | "size" | "events" | "percent" | "number" | "time" | "energy";
 
-/** A metric, with how it is computed from what was seen. */
+/** A metric's metadata and the function that computes it. */
 export type Declaration<Seen> = {
   [type in keyof Values]: Omit<MetricDescription, "type" | "isOptional"> & { readonly type: type } & (
       | { readonly isOptional?: never; readonly of: (seen: Seen) => Values[type] }
@@ -54,7 +53,7 @@ export type Declaration<Seen> = {
     );
 }[keyof Values];
 
-/** Metrics of one concept, in the order in which results hold them. */
+/** A group of related metrics, in result order. */
 export interface Declarations<Seen> {
   readonly [name: string]: Declaration<Seen>;
 }

@@ -1,13 +1,13 @@
-/** When a run's energy was drawn: whether a few hours decide its total. */
+/** Tracks energy use over time, to detect runs whose total is dominated by a few hours. */
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import type { Instant } from "../slices.ts";
 
-/** The time after the warm-up is split into this many equal parts to find its busiest ones; a tenth of it is a whole number of parts. */
+/** Number of equal intervals after the warm-up; a multiple of 10. */
 const PARTS = 50;
 const BUSIEST = PARTS / 10;
 
-/** The energy that all battery-powered nodes have drawn since the start of the run, J. Pure. */
+/** Energy drawn by all battery-powered nodes since the start, J. No side effects. */
 export function drawnSoFarJ(world: World): number {
   const { nodes } = world.spec;
   const { nowUs } = world.kernel;
@@ -20,10 +20,10 @@ export function drawnSoFarJ(world: World): number {
 }
 
 export class EnergyCourse {
-  /** Drawn up to the end of the warm-up, and up to the end of each part, J. */
+  /** Cumulative energy at the end of the warm-up and of each interval, J. */
   private readonly drawnJ: number[] = [0];
 
-  /** The instants at which it has to look at the world, in the order of time. */
+  /** Sampling callbacks, in time order. */
   instants({ durationUs, warmupUs = 0 }: Pick<WorldSpec, "durationUs" | "warmupUs">): Instant[] {
     const bounds = Array.from({ length: PARTS + 1 }, (_, part) => ({
       atUs: warmupUs + Math.ceil(((durationUs - warmupUs) * part) / PARTS),
@@ -34,12 +34,11 @@ export class EnergyCourse {
     return bounds.filter(({ atUs }) => atUs > 0);
   }
 
-  /** What was drawn during the warm-up. */
   get warmupJ(): number {
     return this.drawnJ[0];
   }
 
-  /** What was drawn in the parts that took most, a tenth of all. */
+  /** Energy drawn in the busiest tenth of the intervals. */
   get busiestTenthJ(): number {
     const parts = this.drawnJ.slice(1).map((endJ, part) => endJ - this.drawnJ[part]);
     return parts

@@ -1,18 +1,18 @@
-/** Whose battery is empty first, where nodes are not all built alike. */
+/** Finds the node whose battery is depleted first in a heterogeneous network. */
 import type { World } from "../../../sim/world.ts";
 import { lifeOfDays } from "./life.ts";
 import { type Baseline, lifeSourceOf } from "./node-energy.ts";
 
-/** A node, and what it is to the others. */
+/** A node and its role. */
 export interface FirstBattery {
   readonly node: string;
-  /** Left out where it is in no group of them. */
+  /** Absent if it is in neither group. */
   readonly among?: "relays" | "leaves";
 }
 
 /**
- * The node with the shortest life. `undefined` without batteries, and where nodes of several groups live as long.
- * @param groups of which each node is, by role
+ * Returns the node with the shortest lifetime; `undefined` without batteries or on a tie between groups.
+ * @param groups role of each node
  */
 export function firstBatteryOf(
   world: World,

@@ -1,13 +1,13 @@
-/** The warning that idle listening hides what protocols do to lifetimes. */
+/** Warns when idle listening masks the lifetime differences between protocols. */
 import { canonical } from "../sweep/canonical.ts";
 import type { Measures, Study } from "../sweep/study.ts";
 
-/** Above this share of the energy, the rest is within the 5 % that count as no difference (`src/verdict/need.ts`). */
+/** Above this share of the energy, the rest is within the 5 % equivalence margin (`src/verdict/need.ts`). */
 const IDLE_SHARE_MAX = 0.95;
 
 type Energy = Pick<Measures, "energyJ" | "energyWithoutIdleListeningJ" | "airtimeS">;
 
-/** The least share of idle listening among results; 0 where links take no time, since bytes are compared there. */
+/** Smallest idle-listening share among the results; 0 for zero-airtime links, where bytes are compared instead. */
 function leastIdleShare(results: readonly Energy[]): number {
   if (!results.some(({ airtimeS }) => airtimeS > 0)) return 0;
   const shares = results.map((one) => (one.energyJ > 0 ? 1 - one.energyWithoutIdleListeningJ / one.energyJ : 0));
@@ -15,8 +15,8 @@ function leastIdleShare(results: readonly Energy[]): number {
 }
 
 /**
- * A warning where idle listening takes nearly all the energy of every protocol that is compared.
- * @param groups the results that are compared with each other: those of a run, or of each combination of a sweep's factors
+ * Returns a warning if idle listening takes nearly all the energy of every compared protocol.
+ * @param groups results compared with each other: one run, or each factor combination of a sweep
  */
 export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): readonly string[] {
   const shares = groups.map(leastIdleShare).filter((share) => share > IDLE_SHARE_MAX);
@@ -28,7 +28,7 @@ export function idleListeningWarnings(groups: readonly (readonly Energy[])[]): r
   ];
 }
 
-/** A study with that warning, where its results call for it. */
+/** Adds the idle-listening warning to a study, if it applies. */
 export function withIdleListeningWarning(study: Study): Study {
   const groups = Map.groupBy(study.arms, ({ circumstances }) => canonical(circumstances));
   const results = [...groups.values()].map((group) =>

@@ -1,11 +1,11 @@
-/** Which layer the bytes of a frame belong to, and for how long each layer is on the air. */
+/** Attributes the bytes and airtime of frames to protocol layers. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import { SixlowpanError } from "../../../sim/net/sixlowpan/error.ts";
 import { FRAGN_BYTES, fragmentHeaderBytes } from "../../../sim/net/sixlowpan/fragment.ts";
 import { beginsAsPacket, headerLengths } from "../../../sim/net/sixlowpan/iphc.ts";
 import type { ByLayer } from "./quantities.ts";
 
-/** The layers, in the order in which they are shown. */
+/** In display order. */
 export const LAYERS = [
   "application",
   "transport",
@@ -16,12 +16,12 @@ export const LAYERS = [
   "repetitions",
 ] as const satisfies readonly (keyof ByLayer)[];
 
-/** Where a segment says how long its header is: the upper half of this byte, in words of 4 (RFC 9293 §3.1). */
+/** TCP data offset: the upper nibble of this byte, in 4-byte words (RFC 9293 §3.1). */
 const DATA_OFFSET_AT = 12;
 const WORD_BYTES = 4;
-/** IPHC's next header: UDP is compressed (its header then counts as the network's), TCP is not (RFC 6282 §3.1.1). */
+/** IPHC NH bit: UDP is compressed (its header counts as network layer), TCP is not (RFC 6282 §3.1.1). */
 const NH_COMPRESSED = 0x04;
-// Their places in that order.
+// Indices into LAYERS.
 const APPLICATION = 0;
 const TRANSPORT = 1;
 const NETWORK = 2;
@@ -31,13 +31,11 @@ const ACKNOWLEDGEMENTS = 5;
 const REPETITIONS = 6;
 
 /**
- * The bytes of one transmission by layer; their sum is `onAirBytes`.
- *
- * What is no 6LoWPAN packet (a data request) is the link's own, as is padding. A fragment after the first shows neither
- * what it belongs to nor where that one's header ends; since the first fragment of every link in use holds the whole TCP
- * header, the rest is the application's.
- * @param frame what the link carries; empty for an acknowledgement
- * @param onAirBytes bytes with everything that the link adds: not fewer than the frame has
+ * Splits one transmission's bytes by layer; the sum is `onAirBytes`.
+ * Padding and non-6LoWPAN frames (data requests) count as link layer. Later fragments count as application data, since the first fragment
+ * holds the whole TCP header on every link in use.
+ * @param frame link payload; empty for an acknowledgement
+ * @param onAirBytes size including link overhead; at least the frame's length
  */
 export function layersOf(frame: Uint8Array, onAirBytes: number): ByLayer {
   const bytes = new Float64Array(LAYERS.length);
@@ -45,7 +43,7 @@ export function layersOf(frame: Uint8Array, onAirBytes: number): ByLayer {
   return byLayer((layer) => bytes[layer]);
 }
 
-/** Writes them by the layer's place in {@link LAYERS}: frames are many, and objects would be garbage. */
+/** Writes the counts by index in {@link LAYERS}, to avoid an allocation per frame. */
 function writeLayers(bytes: Float64Array, frame: Uint8Array, onAirBytes: number): void {
   bytes.fill(0);
   if (frame.length === 0) {
@@ -79,25 +77,21 @@ function tcpHeaderBytes(packet: Uint8Array, from: number): number {
   return at < packet.length ? (packet[at] >>> 4) * WORD_BYTES : packet.length;
 }
 
-/** Sums by layer, whole bytes and whole microseconds, so that the layers' sums *are* the totals. */
+/** Totals per layer, in whole bytes and microseconds so that they add up exactly. */
 export class LayerTally {
   private readonly bytes = new Float64Array(LAYERS.length);
   private readonly airtimeUs = new Float64Array(LAYERS.length);
   /**
-   * The frame added last and its layers: over links a broadcast is the same frame many times in a row. At another instant
-   * other bytes may lie there.
+   * Cache of the last frame's split: over links, a broadcast repeats the same frame. Valid for one instant only, since buffers are reused.
    */
   private latestFrame: Uint8Array | undefined;
   private latestUs = -0.5;
   private latestOnAirBytes = 0;
   private readonly latestLayers = new Float64Array(LAYERS.length);
-  /** Where frames have headers of their protocol's own: how many bytes of one are what its application says. */
+  /** For protocols with custom headers: returns a frame's application bytes. */
   payloadBytesIn: ((frame: Uint8Array) => number) | undefined;
 
-  /**
-   * Adds a transmission that began at `startUs`; its airtime goes to the layers in proportion to their bytes, rounded so
-   * that nothing is lost.
-   */
+  /** Adds a transmission. Its airtime is split in proportion to bytes, rounded so that the total is preserved. */
   add(frame: Uint8Array, startUs: number, onAirBytes: number, airtimeUs: number): void {
     if (frame !== this.latestFrame || startUs !== this.latestUs || onAirBytes !== this.latestOnAirBytes) {
       this.latestFrame = frame;
@@ -130,7 +124,7 @@ export class LayerTally {
     this.latestLayers[LINK] = onAirBytes - application;
   }
 
-  /** Adds whole copies of transmissions that were added before. */
+  /** Adds copies of transmissions already counted. */
   addRepetitions(bytes: number, airtimeUs: number): void {
     this.bytes[REPETITIONS] += bytes;
     this.airtimeUs[REPETITIONS] += airtimeUs;
@@ -145,7 +139,6 @@ export class LayerTally {
   }
 }
 
-/** A value for each layer, by the layer's place in {@link LAYERS}. */
 function byLayer(amountOf: (layer: number) => number): ByLayer {
   return Object.fromEntries(LAYERS.map((name, layer) => [name, amountOf(layer)])) as unknown as ByLayer;
 }

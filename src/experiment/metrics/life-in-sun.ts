@@ -1,24 +1,23 @@
-/** How long a battery that the sun charges carries its node: a year of the run's weather, from its begin on, again and again. */
+/** Lifetime of a solar-charged battery, repeating the first year of the run's weather. */
 import { type BatteryModel, fullState } from "../../../models/battery/battery.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
 import { S_PER_DAY, US_PER_S } from "../../../sim/base/units.ts";
 
 const DAYS_A_YEAR = 365;
 
-/** What a panel gives in a day: nothing at first, then an even current. */
+/** A panel's daily output, simplified to darkness followed by a constant current. */
 interface Day {
   readonly darkS: number;
   readonly brightS: number;
   readonly brightA: number;
 }
 
-/** Working out a year takes a while, and the nodes of a world share their panel. */
+/** Computing a year is slow, and the nodes of a run share their panel. */
 const years = new WeakMap<Panel, readonly Day[]>();
 
 /**
- * Seconds until a full battery is empty for the first time under a constant current; `Infinity` where the year leaves it as
- * full as it was.
- * @param startupC drawn once, at the start
+ * Returns the seconds until a full battery is first empty at a constant current; `Infinity` if a year causes no net loss.
+ * @param startupC charge drawn once at the start
  */
 export function secondsInSun(battery: BatteryModel, panel: Panel, currentA: number, startupC = 0): number {
   const days = daysOf(panel);
@@ -46,28 +45,32 @@ export function secondsInSun(battery: BatteryModel, panel: Panel, currentA: numb
   return Number.POSITIVE_INFINITY;
 }
 
-/** A full battery less a charge, drawn within an hour: slowly enough for any cell. Own choice. */
+/** State after drawing a charge over one hour, which is slow enough for any cell. Our choice. */
 function stateAfter(battery: BatteryModel, chargeC: number): Float64Array {
   const state = fullState(battery);
   if (chargeC > 0) battery.draw(state, 0, { currentA: chargeC / 3600, durationS: 3600 });
   return state;
 }
 
-/** Days over which the sun is compared with a node at least: fewer are a matter of a few clouds. Own choice. */
+/** Minimum period for comparing harvest and load; shorter ones depend on a few clouds. Our choice. */
 const FEWEST_DAYS = 30;
 
-/** A node that takes more than the sun gives. */
+/** Charge balance of a node that draws more than it harvests. */
 export interface Shortfall {
-  /** From the begin of the run: as long as it lasts, and {@link FEWEST_DAYS} at least. */
+  /** Period from the start: the run's duration, at least {@link FEWEST_DAYS}. */
   readonly days: number;
   readonly takenC: number;
-  /** What the panel gives in that time, whether or not the battery has room for it. */
+  /** Panel output in that period, even if the battery is full. */
   readonly givenC: number;
-  /** When a full battery is empty at that rate, s. */
+  /** Time to empty a full battery at that rate, s. */
   readonly lastsS: number;
 }
 
-/** @param runS how long the run lasted @param light share of the panel's light that is there @returns `undefined` where the sun gives as much as the node takes */
+/**
+ * Compares harvest and load; `undefined` if the harvest suffices.
+ * @param runS run duration
+ * @param light scale factor for the irradiance
+ */
 export function shortfallOf(
   battery: BatteryModel,
   panel: Panel,

@@ -1,34 +1,33 @@
-/** Battery life of a network: when the first node, a tenth of the nodes, and half of them are dead. */
+/** Network lifetime (time until the first node, 10 % and 50 % of the nodes are dead), nominal and worst case. */
 import { type BatteryModel, fullState } from "../../../models/battery/battery.ts";
 import type { Panel } from "../../../models/solar/panel.ts";
 import { S_PER_DAY, US_PER_S } from "../../../sim/base/units.ts";
 import { type Shortfall, secondsInSun, shortfallOf } from "./life-in-sun.ts";
 import type { Life } from "./quantities.ts";
 
-/** What a node drew in a part of the run. */
+/** A node's consumption in part of the run. */
 export interface Consumption {
-  /** How long it was seen alive, µs. */
+  /** Uptime, µs. */
   readonly aliveUs: number;
-  /** What it drew in that time, C. */
+  /** Charge drawn, C. */
   readonly drawnC: number;
 }
 
-/** One battery-powered node, as far as it was seen; its own consumption is that after the warm-up. */
+/** Measurements of one battery-powered node; the inherited consumption excludes the warm-up. */
 export interface LifeSource extends Consumption {
   readonly battery: BatteryModel;
-  /** What charges it; left out: nothing. */
   readonly panel?: Panel | undefined;
-  /** µs of the run at which it died or, with a panel, was down for the first time; or `Infinity`. */
+  /** Time of death or, with a panel, of the first outage, µs; or `Infinity`. */
   readonly diedUs: number;
   readonly bootUs: number;
-  /** Its load during the warm-up, which is charged once; left out: there was none. */
+  /** Consumption during the warm-up, if any; charged once. */
   readonly warmup?: Consumption;
 }
 
 /**
- * Measured where the node died in the run, else projected from its mean current on what the warm-up left of the battery: up to the battery's shelf
- * life, and never less than it was seen to live. Where the sun gives less than a node takes, the projection goes on at that
- * rate: a summer to come does not make up for it. `null` without batteries.
+ * Computes the network lifetime; `null` without batteries. A node's lifetime is measured if it died in the run, else projected from its
+ * mean current and the charge left after the warm-up: at most the shelf life, at least its observed uptime. A solar shortfall is
+ * extrapolated without credit for a later summer.
  */
 export function lifeDays(sources: readonly LifeSource[]): Life | null {
   if (sources.length === 0) return null;
@@ -46,14 +45,14 @@ export function lifeDays(sources: readonly LifeSource[]): Life | null {
   };
 }
 
-/** The life of one node, d: seen, or projected; `Infinity` where it has no end. */
+/** Measured or projected lifetime of one node, in days; may be `Infinity`. */
 export function lifeOfDays(source: LifeSource): number {
   return lifeOf(source).days;
 }
 
 /**
- * By how much the sun falls short of what a node takes; `undefined` where it does not, or nothing charges the node.
- * @param light 0.5: were there half of the run's light
+ * Returns a node's solar shortfall; `undefined` if it has none or no panel.
+ * @param light scale factor for the irradiance
  */
 export function shortfallOfSun(source: LifeSource, light = 1): Shortfall | undefined {
   const { battery, panel, bootUs } = source;
@@ -65,12 +64,12 @@ function seenAliveUs({ aliveUs, warmup }: LifeSource): number {
   return aliveUs + (warmup?.aliveUs ?? 0);
 }
 
-/** Of a node that was down ever since the warm-up, no other current is known than that of the warm-up. */
+/** Falls back to the warm-up current for a node that has been down since. */
 function steadyCurrentA(source: LifeSource): number {
   return meanCurrentA(source.aliveUs > 0 ? source : (source.warmup ?? source));
 }
 
-/** What the warm-up drew beyond the steady current, C. */
+/** Charge that the warm-up drew beyond the steady current, C. */
 function startupChargeC(source: LifeSource): number {
   const { aliveUs = 0, drawnC = 0 } = source.warmup ?? {};
   return Math.max(0, drawnC - (steadyCurrentA(source) * aliveUs) / US_PER_S);
@@ -80,7 +79,7 @@ function meanCurrentA({ aliveUs, drawnC }: Consumption): number {
   return aliveUs > 0 ? Math.max(0, drawnC) / (aliveUs / US_PER_S) : 0;
 }
 
-/** Until a full battery is empty, s. With a panel: at the rate of the run, or sooner where the weather has it so. */
+/** With a panel: the earlier of the run's extrapolated rate and the weather simulation. */
 function chargeLastsS(source: LifeSource): number {
   const { battery, panel, warmup } = source;
   const steadyA = steadyCurrentA(source);
@@ -94,7 +93,6 @@ function chargeLastsS(source: LifeSource): number {
   return warmupS + battery.secondsToEmpty(state, 0, steadyA);
 }
 
-/** The life of one node, and how it is known. */
 interface NodeLife {
   readonly days: number;
   readonly isSeen: boolean;

@@ -1,4 +1,4 @@
-/** What a node drew, by state of its chip. */
+/** Energy drawn by a node, by hardware state. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import { STATE, type State } from "../../../sim/energy/ledger.ts";
 import type { World } from "../../../sim/world.ts";
@@ -6,17 +6,17 @@ import type { Consumption, LifeSource } from "./life.ts";
 import { atWorst, leftOpen } from "./life-at-worst.ts";
 import type { EnergyByState } from "./quantities.ts";
 
-/** A node's totals since the start of the run. Taken at the end of the warm-up, they are what metrics leave out. */
+/** A node's totals since the start. Metrics subtract those at the end of the warm-up. */
 export interface NodeTotals extends Consumption {
   readonly energyJ: EnergyByState;
   readonly acceleratorJ: number;
   readonly harvestedC: number;
 }
 
-/** The totals of all nodes at the end of the warm-up; empty where there is none. */
+/** Totals of all nodes at the end of the warm-up; empty without one. */
 export type Baseline = readonly NodeTotals[];
 
-/** The totals of all nodes at present. Pure. */
+/** Returns the current totals of all nodes. No side effects. */
 export function baselineOf(world: World): Baseline {
   return world.spec.nodes.map(({ panel }, node) => {
     const { aliveUs, drawnC } = consumptionOf(world, node);
@@ -30,17 +30,17 @@ export function baselineOf(world: World): Baseline {
   });
 }
 
-/** The energy that a node drew since the baseline, in J at its board's supply voltage. Pure. */
+/** Energy drawn since the baseline, in J at the board's supply voltage. No side effects. */
 export function energyOfNode(world: World, node: number, baseline: Baseline = []): EnergyByState {
   const energy = energySinceStart(world, node);
   const before = baseline[node]?.energyJ;
   if (before === undefined) return energy;
   const states = Object.keys(energy) as (keyof EnergyByState)[];
-  // Radios book some of their time afterwards, so a state's total may fall by a little.
+  // Radios account for some time retroactively, so a state's total may fall slightly.
   return { ...energy, ...Object.fromEntries(states.map((one) => [one, Math.max(0, energy[one]! - before[one]!)])) };
 }
 
-/** The part of it that the node's accelerator drew, at work and asleep, J. Pure. */
+/** Energy drawn by the node's accelerator, active and asleep, J. No side effects. */
 export function acceleratorJ(world: World, node: number, baseline: Baseline = []): number {
   const { accelerator, board } = world.spec.nodes[node];
   if (accelerator === undefined) return 0;
@@ -67,7 +67,7 @@ function energySinceStart(world: World, node: number): EnergyByState {
   };
 }
 
-/** What a battery-powered node's life is told from; `undefined` on the mains. */
+/** Collects the input for a node's lifetime projection; `undefined` if mains-powered. */
 export function lifeSourceOf(
   world: World,
   node: number,
@@ -80,10 +80,10 @@ export function lifeSourceOf(
   const { aliveUs, drawnC: allC } = consumptionOf(world, node);
   const drawnC = allC - (withIdleListening ? 0 : idleListeningC(world, node));
   const before = baseline[node];
-  // A battery lasts for years: hours in which the node finds its data rate do not count.
+  // Exclude the hours of data-rate adaptation, which would distort a projection over years.
   if (before === undefined) return { battery, panel, diedUs, bootUs, aliveUs, drawnC: drawnC - settlingC(world, node) };
   const warmupC = before.drawnC - (withIdleListening ? 0 : before.energyJ.idleListening / board.supplyV);
-  // Only what cannot have been in the warm-up is taken off: that part is left out already.
+  // Subtract only what cannot have been in the warm-up, which is already excluded.
   const laterSettlingC = Math.max(0, settlingC(world, node) - before.energyJ.transmit / board.supplyV);
   return {
     ...{ battery, panel, diedUs, bootUs },
@@ -93,7 +93,7 @@ export function lifeSourceOf(
   };
 }
 
-/** Since the start of the run; the time is negative where the node has still to boot. */
+/** Since the start of the run; the time is negative before the node boots. */
 function consumptionOf(world: World, node: number): Consumption {
   const endUs = Math.min(world.diedUs[node], world.kernel.nowUs);
   return {
@@ -102,12 +102,12 @@ function consumptionOf(world: World, node: number): Consumption {
   };
 }
 
-/** What a node drew more since it had to begin at a slow data rate, in C. */
+/** Extra charge due to starting at a slow data rate, C. */
 function settlingC({ ledger, carrier }: World, node: number): number {
   return ledger.chargeOfC(node, STATE.transmit, carrier.settlingUs?.(node) ?? 0);
 }
 
-/** When a node's battery was empty for the first time, µs of the run, or `Infinity`: a fault empties none. */
+/** Time at which the battery was first empty, µs, or `Infinity`. Outages by faults do not count. */
 function emptiedUs({ mortality, diedUs }: World, node: number): number {
   const outages = mortality.outages.of(node);
   const first = outages.find(({ isEmpty }) => isEmpty);
@@ -116,9 +116,9 @@ function emptiedUs({ mortality, diedUs }: World, node: number): number {
 }
 
 /**
- * The same where all that the scenario leaves open is as unfavourable as in published nodes. `undefined` also with a panel: how much
- * of the sun would make up for it is not known.
- * @param messages of the node's own
+ * Like {@link lifeSourceOf}, with worst-case values from published nodes for unspecified parameters. Also `undefined` with a panel, whose
+ * compensation is unknown.
+ * @param messages number originated by the node
  */
 export function worstLifeSourceOf(
   world: World,
@@ -131,15 +131,14 @@ export function worstLifeSourceOf(
   return source && atWorst(source, leftOpen(spec, world.spec.medium.kind), messages);
 }
 
-/** What a node drew for its receiver being on, whatever for, in C. */
+/** Charge for all receiver-on time, C. */
 function listeningC(world: World, node: number): number {
   const { nowUs } = world.kernel;
   return world.stateChargeC(node, STATE.listen, nowUs) + world.stateChargeC(node, STATE.sample, nowUs);
 }
 
 /**
- * What a node drew for listening that no traffic asked for, in C: the periodic channel checks of a duty-cycled radio, or its
- * sample windows; of a receiver that is always on, all the time in which it received no frame.
+ * Charge for idle listening, C: a duty-cycled radio's channel checks or sample windows, or an always-on receiver's time without a frame.
  */
 function idleListeningC(world: World, node: number): number {
   if (!world.medium.isAlwaysOn(node)) return world.samplingChargeC(node);

@@ -1,6 +1,6 @@
-/** The types of metrics that are more than a number. */
+/** Value types of composite metrics. */
 
-/** Quantiles of a distribution; `null` where it is empty. Quantiles are those of the sorted sample (nearest rank). */
+/** Nearest-rank quantiles of a sample. */
 export interface Quantiles {
   readonly count: number;
   readonly mean: number;
@@ -10,26 +10,26 @@ export interface Quantiles {
   readonly max: number;
 }
 
-/** Quantiles of a quantity that goes on in time, each instant (of every pair judged) weighing the same. */
+/** Time-weighted quantiles, over all evaluated pairs. */
 export type TimeQuantiles = Omit<Quantiles, "count">;
 
-/** Energy by state of the chip, in J, of all battery-powered nodes together. */
+/** Energy by hardware state, summed over battery-powered nodes, J. */
 export interface EnergyByState {
   readonly sleep: number;
   readonly cpu: number;
   readonly transmit: number;
   /**
-   * The receiver is on because of traffic: frames whoever they are for, and (duty-cycled radios) waiting for the channel,
-   * for acknowledgements and for the frame that woke it. With what waking a sleeping radio takes beside.
+   * Receiver on because of traffic: frames (including overheard ones) and, for duty-cycled radios, waiting for the channel, ACKs and the
+   * frame that woke it. Includes radio wake-up.
    */
   readonly receive: number;
-  /** The receiver is on without traffic: periodic channel checks; of receivers that are always on, all time without a frame. */
+  /** Receiver on without traffic: periodic channel checks or, if always on, all time without a frame. */
   readonly idleListening: number;
-  /** Sensors, displays, regulators and whatever else `nodes.draws` names. Left out where it names nothing. */
+  /** Sensors, displays, regulators and other loads in `nodes.draws`; absent if there are none. */
   readonly parts?: number;
 }
 
-/** What each layer has of a total. */
+/** A total split by protocol layer. */
 export interface ByLayer {
   /** Messages. */
   readonly application: number;
@@ -37,12 +37,12 @@ export interface ByLayer {
   readonly transport: number;
   /** Compressed IPv6 and UDP headers. */
   readonly network: number;
-  /** Headers of fragments. */
+  /** Fragment headers. */
   readonly fragmentation: number;
-  /** What the link adds: preamble, headers, check sequence, padding; and its own commands, such as polls. */
+  /** Preamble, headers, FCS, padding, and MAC commands such as polls. */
   readonly link: number;
   readonly acknowledgements: number;
-  /** Copies of strobes after the first, headers of every layer included. */
+  /** Strobe copies after the first, including all headers. */
   readonly repetitions: number;
 }
 
@@ -51,22 +51,19 @@ export interface Life {
   readonly firstDead: number;
   readonly tenthDead: number;
   readonly median: number;
-  /** Whether any of the three is projected from the measured average current, rather than seen. */
+  /** Whether any of the three is projected from the mean current rather than measured. */
   readonly projected: boolean;
-  /**
-   * Whether any of the three is the battery's shelf life, because at the measured current its charge would outlast it.
-   * Results of earlier versions do not say.
-   */
+  /** Whether any of the three is capped at the battery's shelf life. Absent in results of earlier versions. */
   readonly atShelfLife?: boolean;
 }
 
-/** Offered load, as a share of the run: over the nodes, and of the busiest. */
+/** Offered load as a share of the run: mean over nodes, and maximum. */
 export interface ChannelLoadShares {
   readonly mean: number;
   readonly max: number;
 }
 
-/** What was on air. */
+/** Totals of all transmissions. */
 export interface OnAir {
   readonly frames: number;
   readonly bytes: number;

@@ -1,6 +1,6 @@
 /**
- * Watches a run and keeps what its metrics need: counts, and for each message who learnt of it and when. Counts leave out the warm-up,
- * and a message that was published in it counts neither as sent nor as delivered.
+ * Observer that collects a run's counters and per-message delivery times for the metrics. Messages published and events counted during the
+ * warm-up are excluded.
  */
 
 import { US_PER_S } from "../../../sim/base/units.ts";
@@ -16,67 +16,65 @@ import type { Baseline } from "./node-energy.ts";
 import type { Quantiles } from "./quantities.ts";
 import { Traffic } from "./traffic.ts";
 
-/** No message, or no member. */
+/** No message, or no subscriber. */
 const NONE = -1;
 
 type OnDelivery = (origin: number, atUs: number, publishedUs: number) => void;
 
-/** When what a fact is about began, µs: the fate of a direct message counts where the message does. */
+/** Time to which a counter event is attributed, µs; for a direct message's outcome, its send time. */
 function beganUs(fact: Fact, atUs: number, tookS = 0): number {
   return fact === "message-arrived" || fact === "message-acknowledged" ? atUs - tookS * US_PER_S : atUs;
 }
 
 export class RunRecord implements Observer {
-  /** What was put on the air, and what became of it. */
   readonly traffic: Traffic;
   readonly energyCourse = new EnergyCourse();
-  /** The traffic of the warm-up; `undefined` where there is none. */
+  /** `undefined` without a warm-up. */
   readonly warmupTraffic: Traffic | undefined;
   /** Set when the warm-up ends. */
   baseline: Baseline = [];
-  /** So many of the messages, the first ones, were published during the warm-up. */
+  /** Number of leading messages published during the warm-up. */
   warmupMessages = 0;
   transmissions = 0;
-  /** Messages that were due at each node and found no room there. */
+  /** Per node, messages dropped because its queue was full. */
   readonly droppedAtSource: number[];
-  /** Deliveries to audience members other than the origin, each (message, member) pair once. */
+  /** Deliveries to subscribers other than the origin, once per (message, subscriber). */
   deliveries = 0;
   readonly facts = new Map<Fact, number>();
   readonly latencyS = new Column();
-  /** Its parts before and after publication, and the sums of the stages of the first. */
+  /** Latency before and after publication, and the former's totals by stage. */
   readonly encodingLatencyS = new Column();
   readonly networkLatencyS = new Column();
   readonly stagesUs = { wakeUp: 0, compute: 0, queueing: 0 };
-  /** Of the world; without them all time before a publication counts as queueing. */
+  /** If unset, all time before publication counts as queueing. */
   processors: Pick<Processors, "encodingUs" | "wakingUs"> | undefined;
   readonly hops = new Column();
-  /** Of each hidden state that arrived with rounded elements. */
+  /** Per quantised hidden state received. */
   readonly roundingError = new Column();
-  /** Of what people wrote to one node. */
+  /** Delay of direct messages. */
   readonly messageDelayS = new Column();
-  /** Of what language models wrote. */
   readonly answers = new Answers();
-  /** The audience members that learnt of any message. */
+  /** Subscribers that received any message. */
   readonly reached = new Set<number>();
-  /** Origin of each message, by order of publication. */
+  /** Origin of each message, in publication order. */
   readonly origin = new Column();
   /** Ordinal of the sample that each message carries. */
   readonly ordinal = new Column();
   private readonly publishedUs = new Column();
-  /** From when the latency of each message counts, µs: see {@link published}. */
+  /** Start of each message's latency, µs: see {@link published}. */
   private readonly sinceUs = new Column();
-  /** Of the time from then to its publication, how long the processor worked, and the part of that in which it woke up. */
+  /** Processor time before publication, and its wake-up part. */
   private readonly workUs = new Column();
   private readonly wakeUs = new Column();
-  /** Time from publication to the last member reached, or −1. */
+  /** Time from publication to the last subscriber reached, or −1. */
   private readonly spreadUs = new Column();
   private readonly timestampMs = new Column();
-  /** The latest message of each node, and of each message the one before it from the same node, or {@link NONE}. */
+  /** Per-node linked list of messages: the latest, and each one's predecessor or {@link NONE}. */
   private readonly latest: Int32Array;
   private readonly before = new Column();
-  /** For each node, the ordinals that it has published. */
+  /** Per node. */
   private readonly told: (Set<number> | undefined)[] = [];
-  /** The member that learnt first of each message, or {@link NONE}: often it is the only one. */
+  /** First subscriber to receive each message, or {@link NONE}; often the only one. */
   private readonly firstInformed = new Column();
   private readonly alsoInformed: (Set<number> | undefined)[] = [];
   private readonly names: readonly string[];
@@ -87,9 +85,9 @@ export class RunRecord implements Observer {
   private readonly warmupUs: number;
 
   /**
-   * @param members the audience member that each node stands for, or −1
-   * @param gateways the nodes that are gateways: what overflows there has already left its origin
-   * @param onDelivery told each first delivery to a member, also during the warm-up: whose message it is, when it came and when it left
+   * @param members subscriber index of each node, or −1
+   * @param gateways overflows at these nodes are not drops at the source
+   * @param onDelivery called for each first delivery to a subscriber, including the warm-up
    */
   constructor(
     names: readonly string[],
@@ -134,8 +132,8 @@ export class RunRecord implements Observer {
   }
 
   /**
-   * A message sets out. Its latency counts from the instant of its sample, the first time that the sample is published; a
-   * heartbeat, which repeats an old sample under a new stamp, counts from its own publication.
+   * Latency counts from the sampling time on a sample's first publication. For a heartbeat, which repeats a sample with a new timestamp, it
+   * counts from publication.
    */
   published(node: number, ordinal: number, timestampMs: number, takenAtUs: number, atUs: number): void {
     this.timestampMs.push(timestampMs);
@@ -180,7 +178,7 @@ export class RunRecord implements Observer {
     this.stagesUs.queueing += encodingUs - this.workUs.at(message);
   }
 
-  /** The message of this origin with this time stamp, or {@link NONE}. Mostly it is one of the last. */
+  /** Returns the message index or {@link NONE}. Searches backwards, since it is usually recent. */
   private messageOf(origin: string, timestampMs: number): number {
     const node = this.nodes.get(origin);
     let message = node === undefined ? NONE : this.latest[node];
@@ -188,7 +186,7 @@ export class RunRecord implements Observer {
     return message;
   }
 
-  /** Whether the message is news to this member. Remembers that it knows it now. */
+  /** Records the delivery; returns whether it is the first to this subscriber. */
   private informs(member: number, message: number): boolean {
     const first = this.firstInformed.at(message);
     if (first === member) return false;
@@ -206,7 +204,7 @@ export class RunRecord implements Observer {
     return true;
   }
 
-  /** Whether the node has published this sample before. Remembers that it has now. */
+  /** Records the sample as published; returns whether it already was. */
   private isRepeated(node: number, ordinal: number): boolean {
     let told = this.told[node];
     if (told === undefined) {
@@ -227,7 +225,7 @@ export class RunRecord implements Observer {
     this.facts.set(fact, (this.facts.get(fact) ?? 0) + 1);
   }
 
-  /** Seconds from publication to the last member reached, of every message that reached any. */
+  /** Seconds from publication to the last subscriber reached, over all delivered messages. */
   spreadS(): Quantiles | null {
     const reached = this.spreadUs.values().filter((us) => us >= 0);
     return quantilesOf(reached.map((us) => us / US_PER_S));

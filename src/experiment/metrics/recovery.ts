@@ -1,4 +1,4 @@
-/** Watches how long it takes after faults until every node is heard again. */
+/** Measures the time after a fault until every node reaches a subscriber again. */
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
@@ -6,38 +6,36 @@ import { writtenUs } from "../../scenario/quantity.ts";
 import { NOT_A_MEMBER } from "../build/audience.ts";
 import type { DrawnFault } from "../drawn-fault.ts";
 
-/** How a network recovered. */
 export interface Recovery {
-  /** From the end of a fault until the last node was heard, µs, at worst; `undefined` where one never was, or no fault was over. */
+  /** Longest time from a fault's end to a node's next delivery, µs; `undefined` if a node never recovered or no fault ended. */
   readonly tookUs: number | undefined;
-  /** Nodes that were not heard again; `undefined` where no fault was over. */
+  /** Nodes that never recovered; `undefined` if no fault ended. */
   readonly unheard: number | undefined;
 }
 
-/** Where nothing went wrong. */
 export const NO_FAULTS: Recovery = { tookUs: undefined, unheard: undefined };
 
 /**
- * Any sign of life counts that reaches the audience: who reports changes alone may have none for hours. Nobody is waited for while
- * down, nor while no gateway is up: other faults than the one measured may be the reason.
+ * Any packet that reaches a subscriber counts, heartbeats included, since send-on-delta nodes may report nothing for hours. Time while the
+ * node or all gateways are down is excluded, as other faults may be the cause.
  */
 export class RecoveryRecord implements Observer {
-  /** When faults were over, µs, in the order of time. */
+  /** Fault end times, ascending, µs. */
   readonly #endsUs: readonly number[];
   readonly #nodes: WorldSpec["nodes"];
   readonly #members: Int32Array;
   readonly #indexByName: ReadonlyMap<string, number>;
-  /** For each node, the place of the first end after which it has not been heard yet. */
+  /** Per node, index of the first fault end after which it has not yet been received. */
   readonly #awaited: Int32Array;
-  /** When each node was last up again, µs. */
+  /** Latest boot of each node, µs. */
   readonly #backUs: Float64Array;
-  /** The longest that each was waited for, µs. */
+  /** Longest recovery time of each node, µs. */
   readonly #tookUs: Float64Array;
   #gatewaysUp = 0;
-  /** When there was a gateway again after there was none, µs. */
+  /** Latest end of a period without any gateway, µs. */
   #gatewayBackUs = 0;
 
-  /** @param members the audience member that each node stands for, or −1 */
+  /** @param members subscriber index of each node, or −1 */
   constructor(
     faults: readonly DrawnFault[],
     { nodes, warmupUs = 0 }: Pick<WorldSpec, "nodes" | "warmupUs">,
@@ -80,7 +78,7 @@ export class RecoveryRecord implements Observer {
     this.#awaited[from] = next;
   }
 
-  /** What a world that has come to its end shows. */
+  /** Evaluates a finished run. */
   of({ spec, ledger }: World): Recovery {
     const over = this.#endsUs.filter((endUs) => endUs < spec.durationUs).length;
     if (over === 0) return NO_FAULTS;
@@ -91,7 +89,7 @@ export class RecoveryRecord implements Observer {
   }
 }
 
-/** When a fault is over, µs of the run. What lasts for good is over at once: the network has to live with it. */
+/** End of a fault, µs. Recovery from a permanent fault counts from its start. */
 function overUs({ at, for: lasts }: DrawnFault): number {
   return writtenUs(at) + (lasts === undefined ? 0 : writtenUs(lasts));
 }

@@ -11,7 +11,7 @@ import { shortfallOfSun } from "./life.ts";
 import { type Baseline, lifeSourceOf } from "./node-energy.ts";
 import type { RunRecord } from "./record.ts";
 
-/** Sentences that name the protocol. */
+/** Returns the warnings for a finished run; each names the protocol. */
 export function warningsOf(protocol: string, world: World, record: RunRecord): string[] {
   const congestion = loadWarning(protocol, world.spec, channelLoadOf(world.spec, record.traffic));
   const tooLong = record.facts.get("too-long") ?? 0;
@@ -38,14 +38,14 @@ function unmeasuredWarning(protocol: string, { warmupMessages, transmissions }: 
   ];
 }
 
-/** Said of faults that changed nothing: nodes that were down already, links without a frame on its way. */
+/** Warns of faults without effect: the node was already down, or the link carried no frame. */
 function idleFaultsWarning(protocol: string, { spec, failures }: World): string[] {
   const idle = (spec.faults ?? []).filter((fault) => fault.kind !== "up" && !failures.felt.has(fault));
   const why = idle[0]?.kind === "down" ? ", when it was down already or had not booted yet" : "";
   return faultsSentence(protocol, spec, idle, "changed nothing", why);
 }
 
-/** Said of faults that only repeat frames, where the protocol dropped each of these as a copy. */
+/** Warns of duplication faults whose frames the protocol all discarded as duplicates. */
 function unnoticedFaultsWarning(protocol: string, { spec, failures, copies }: World): string[] {
   if (copies === undefined) return [];
   const isUnnoticed = (fault: WorldFault) => failures.felt.has(fault) && !copies.noticed.has(fault);
@@ -69,12 +69,12 @@ function faultsSentence(
   return [`${protocol}: ${count} ${what}. The first affected ${who} after ${timeText(first.atUs)}${why}.`];
 }
 
-/** To the second, which is enough to find it. */
+/** Rounded to the second. */
 function timeText(us: number): string {
   return String(printQuantity("time", us < US_PER_S ? us : Math.round(us / US_PER_S) * US_PER_S));
 }
 
-/** Said where the sun did not suffice for all nodes all the time. */
+/** Warns if solar nodes had outages. */
 function outageWarning(protocol: string, { spec, mortality }: World): string[] {
   const lit = spec.nodes.flatMap(({ panel }, node) => (panel === undefined ? [] : [node]));
   const down = lit.filter((node) => mortality.outages.of(node).length > 0);
@@ -87,7 +87,7 @@ function outageWarning(protocol: string, { spec, mortality }: World): string[] {
   ];
 }
 
-/** Said where the sun gives less than nodes take: of the node whose battery is empty first at that rate. */
+/** Warns if nodes draw more than they harvest; reports the one that empties first. */
 function shortfallWarning(protocol: string, world: World, baseline: Baseline): string[] {
   const short = world.spec.nodes.flatMap(({ board, panel }, node) => {
     const source = lifeSourceOf(world, node, true, baseline);
@@ -104,7 +104,7 @@ function shortfallWarning(protocol: string, world: World, baseline: Baseline): s
   ];
 }
 
-/** Said where the sun suffices at the default clearness, but not at half of it, which is that of a dark winter month. */
+/** Warns if the harvest suffices at the default clearness but not at half of it (a dark winter month). */
 function cloudsWarning(protocol: string, world: World, baseline: Baseline): string[] {
   const depends = world.spec.nodes.some(({ panel }, node) => {
     const source = panel?.hasDefaultClearness === true ? lifeSourceOf(world, node, true, baseline) : undefined;
@@ -116,10 +116,10 @@ function cloudsWarning(protocol: string, world: World, baseline: Baseline): stri
   ];
 }
 
-/** Share of messages that arrive below which full queues are named as a cause. Own choice. */
+/** Below this PDR, full queues are reported as a cause. Our choice. */
 const FEW = 0.5;
 
-/** Said where few messages arrived and queues were full: of a message with more frames than a queue holds, no part is of use. */
+/** Warns of a low PDR with full queues: a message with more frames than the queue holds is lost entirely. */
 function queueWarning(protocol: string, { transmissions, deliveries, traffic }: RunRecord): string | undefined {
   const refused = traffic.losses.get("queue-full") ?? 0;
   if (refused === 0 || deliveries >= FEW * transmissions) return undefined;
@@ -127,10 +127,10 @@ function queueWarning(protocol: string, { transmissions, deliveries, traffic }: 
   return `${protocol}: ${arrived} of its ${transmissions} messages arrived, and ${refused} frames found their node's queue full. A message that needs more frames than the queue holds is lost entirely: send less at once (a shorter batch or vector), or raise radio.queue.`;
 }
 
-/** The part of frames not sent from which on the law, rather than the protocol, decides. Own choice. */
+/** From this share of blocked frames on, the duty-cycle limit dominates the result. Our choice. */
 const MANY = 0.01;
 
-/** Said where nodes or gateways had often sent for as long as the region allows. */
+/** Warns if the regional duty-cycle limit blocked many frames. */
 function silencedWarning(protocol: string, { traffic }: RunRecord): string[] {
   const refused = traffic.losses.get("duty-cycle") ?? 0;
   if (refused < MANY * traffic.frames || refused === 0) return [];

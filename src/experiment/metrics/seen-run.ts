@@ -1,4 +1,4 @@
-/** Collects from a finished run what its metrics are computed from. */
+/** Collects the totals from which a finished run's metrics are computed. */
 import type { World } from "../../../sim/world.ts";
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import { memberCount, NOT_A_MEMBER } from "../build/audience.ts";
@@ -12,44 +12,46 @@ import type { Traffic } from "./traffic.ts";
 
 const STATES = ["sleep", "cpu", "transmit", "receive", "idleListening"] as const satisfies (keyof EnergyByState)[];
 
-/** What was seen of a protocol's run after the warm-up, added up over its nodes. */
+/** Measurements after the warm-up, summed over nodes. */
 export interface SeenRun {
   readonly world: World;
   readonly record: RunRecord;
   readonly traffic: Traffic;
   /** Taken by all nodes. */
   readonly samples: number;
-  /** `undefined` where transmissions take no time. */
+  /** `undefined` if transmissions take no time. */
   readonly load: ChannelLoad | undefined;
-  /** Of the audience. */
+  /** Number of subscribers. */
   readonly members: number;
   readonly expectedDeliveries: number;
   /** Of all battery-powered nodes, J at each board's supply voltage. */
   readonly energyByStateJ: EnergyByState;
   readonly energyJ: number;
-  /** Of this, what accelerators drew; `null` where no battery-powered node has one. */
+  /** Accelerators' part of energyJ; `null` if no battery-powered node has one. */
   readonly acceleratorJ: number | null;
-  /** Of all nodes that computed, those on the mains included. */
+  /** Energy of all nodes that computed, including mains-powered ones. */
   readonly computingJ: number;
   readonly lifeDays: Life | null;
-  /** Were idle listening free. */
   readonly lifeWithoutIdleListeningDays: Life | null;
-  /** Were all that the scenario leaves open unfavourable. */
+  /** With worst-case values for unspecified parameters. */
   readonly lifeAtWorstDays: Life | null;
-  /** For how long battery-powered nodes lived, summed over them. */
+  /** Total uptime of battery-powered nodes. */
   readonly aliveUs: number;
-  /** What panels gave, J, and for how long their nodes were down, summed over them; `null` without panels. */
+  /** Energy harvested, J, and total downtime of solar nodes; `null` without panels. */
   readonly harvestedJ: number | null;
   readonly downUs: number | null;
   /** The lowest charge of any battery with a panel, as a share of its capacity; `null` without panels. */
   readonly lowestCharge: number | null;
-  /** `undefined` where no truth is known. */
+  /** `undefined` without ground truth. */
   readonly anomalies: Anomalies | undefined;
-  /** `undefined` where samples are readings, or nobody said what texts are about. */
+  /** `undefined` unless samples are texts with labelled subjects. */
   readonly repeats: number | undefined;
 }
 
-/** @param members the audience member that each node stands for, or −1 */
+/**
+ * Collects the totals of a finished run.
+ * @param members subscriber index of each node, or −1
+ */
 export function seenRun(world: World, record: RunRecord, members: Int32Array): SeenRun {
   const { traffic, baseline } = record;
   const { nodes, durationUs, warmupUs = 0 } = world.spec;
@@ -119,7 +121,7 @@ function computingJ({ sleep, cpu, transmit, receive, idleListening, parts = 0 }:
   return cpu === 0 ? 0 : sleep + cpu + transmit + receive + idleListening + parts;
 }
 
-/** Every message should reach every member but its origin, and so should what its origin had no room to send. */
+/** Every message, including those dropped at the source, should reach every subscriber but its origin. */
 function expectedDeliveries(record: RunRecord, members: Int32Array): number {
   const all = memberCount(members);
   let expected = 0;
@@ -142,10 +144,7 @@ function lifeSources(world: World, withIdleListening: boolean, baseline: Baselin
   return world.spec.nodes.flatMap((_, node) => lifeSourceOf(world, node, withIdleListening, baseline) ?? []);
 }
 
-/**
- * Messages about the same as the one that their node sent before; `undefined` where samples are readings, or nobody said what
- * texts are about.
- */
+/** Counts messages with the same subject as their node's previous one; `undefined` unless texts have labelled subjects. */
 function repeatsOf(nodes: readonly NodeSpec[], { origin, ordinal, warmupMessages }: RunRecord): number | undefined {
   if (nodes.every(({ sensor }) => sensor?.texts === undefined || sensor.subjects === undefined)) return undefined;
   const last = new Int32Array(nodes.length).fill(-1);

@@ -1,4 +1,4 @@
-/** What it took before nodes understood each other: the frames of handshakes and anchors, and how alignments and joins came out. */
+/** Measures set-up overhead: handshake and anchor frames, and the outcome of alignments and joins. */
 
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact, Protocol } from "../../../sim/host.ts";
@@ -15,15 +15,15 @@ export class SetUpRecord implements Observer {
   frames = 0;
   bytes = 0;
   airtimeUs = 0;
-  /** How long alignments took, and how badly the spaces fit then. */
+  /** Duration and residual of each alignment. */
   readonly alignmentS = new Column();
   readonly residuals = new Column();
-  /** How long devices took to join their network. */
+  /** Duration of each network join. */
   readonly joinS = new Column();
-  /** Whether the last frame of each node that was no acknowledgement was of a session, and what copies of it weigh. */
+  /** Per node: whether its last non-ACK frame was set-up traffic, and that frame's size. */
   private readonly isLast: Uint8Array;
   private readonly lastBytes: Float64Array;
-  /** The tag of each node's last fragmented packet, and whether that was of a session. */
+  /** Per node: tag of its last fragmented packet, and whether that was set-up traffic. */
   private readonly tag: Int32Array;
   private readonly isTagged: Uint8Array;
   private readonly aligningUs: Float64Array;
@@ -34,9 +34,9 @@ export class SetUpRecord implements Observer {
   private readonly warmupUs: number;
 
   /**
-   * @param nodes how many there are, gateways included
-   * @param protocol its own word on what sets something up, and whether its frames have no headers of the network around them
-   * @param warmupUs frames that begin before this instant are not counted; how long alignments and joins took always is
+   * @param nodes node count, including gateways
+   * @param protocol classifies set-up frames; with `drivesRadio`, frames have no network headers
+   * @param warmupUs earlier frames are not counted; alignment and join times always are
    */
   constructor(nodes: number, { isSetUp, drivesRadio }: Pick<Protocol, "isSetUp" | "drivesRadio"> = {}, warmupUs = 0) {
     this.warmupUs = warmupUs;
@@ -58,7 +58,7 @@ export class SetUpRecord implements Observer {
     to: number,
     frame: Uint8Array,
   ): void {
-    // An acknowledgement belongs to what it acknowledges.
+    // An acknowledgement counts like the frame it acknowledges.
     if (frame.length === 0) this.add(to >= 0 && this.isLast[to] === 1, startUs, 1, onAirBytes, airtimeUs);
     else {
       const isSetUp = this.isOfSession(node, frame);
@@ -85,7 +85,7 @@ export class SetUpRecord implements Observer {
     this.aligningUs[node] = NOT_BEGUN;
   }
 
-  /** Devices that have asked to join and not been let in yet; `undefined` where none ever asked. */
+  /** Devices still trying to join; `undefined` if none ever tried. */
   get unjoined(): number | undefined {
     const asking = this.joiningUs.reduce((sum, sinceUs) => sum + (sinceUs === NOT_BEGUN ? 0 : 1), 0);
     return asking === 0 && this.joinS.length === 0 ? undefined : asking;
@@ -98,7 +98,7 @@ export class SetUpRecord implements Observer {
     this.airtimeUs += airtimeUs;
   }
 
-  /** A later fragment belongs to what the first one with its tag began; they leave a node in order. */
+  /** Later fragments count like the first one with their tag; a node sends them in order. */
   private isOfSession(node: number, frame: Uint8Array): boolean {
     if (this.isSetUp === undefined) return false;
     if (this.isBare) return this.isSetUp(frame);

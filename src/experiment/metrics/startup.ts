@@ -1,4 +1,4 @@
-/** The start-up of a network: from the start of the run until 95 % of its nodes are aligned and phase-locked. */
+/** Measures the start-up: from the start of the run until 95 % of the nodes are aligned and phase-locked. */
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { Fact } from "../../../sim/host.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -7,7 +7,7 @@ import { quantityText } from "../../scenario/quantity.ts";
 import type { AlignmentRecord } from "./alignment.ts";
 import type { CoherenceRecord } from "./coherence.ts";
 
-/** What the network has spent since the start of the run. */
+/** Cumulative cost since the start of the run. */
 export interface Cost {
   /** On the air. */
   readonly bytes: number;
@@ -20,7 +20,7 @@ interface Phase extends Cost {
   readonly endUs: number;
 }
 
-/** Comes after the records of alignment and phase locking among the observers. */
+/** Must be registered after the alignment and coherence observers. */
 export class StartupRecord implements Observer {
   /** Set halfway through the run. */
   firstHalf: Phase | undefined;
@@ -50,23 +50,25 @@ export class StartupRecord implements Observer {
     return this.#alignment.isUsed || this.#isLocking;
   }
 
-  /** When it ended, and its cost; `undefined` where it has not ended, or there is none. */
+  /** End time and cost of the start-up; `undefined` if it is unfinished or there is none. */
   get completed(): Phase | undefined {
     const { isUsed, alignedUs } = this.#alignment;
     const endUs = Math.max(isUsed ? alignedUs : 0, this.#isLocking ? this.#coherence.lockedUs : 0);
     return this.#cost === undefined || Number.isNaN(endUs) ? undefined : { ...this.#cost, endUs };
   }
 
-  /** What 95 % of the nodes have to be. */
+  /** The condition that 95 % of the nodes must meet, as text. */
   get goal(): string {
     return [...(this.#alignment.isUsed ? ["aligned"] : []), ...(this.#isLocking ? ["phase-locked"] : [])].join(" and ");
   }
 }
 
-/** The start-up dominates a total of which this share is its excess over what follows. Own choice: a lifetime is then a third too short. */
+/**
+ * The start-up dominates a total if its excess over the steady state is this share of it. Our choice: a lifetime is then a third too short.
+ */
 const DOMINANT = 1 / 3;
 
-/** A warning where the metrics of a finished run include a part of the start-up despite a warm-up, or are dominated by it. */
+/** Warns if the start-up dominates a run's metrics or outlasts the warm-up. */
 export function startupWarnings(
   protocol: string,
   startup: StartupRecord,
@@ -91,7 +93,7 @@ export function startupWarnings(
   ];
 }
 
-/** What the start-up dominates, if anything. Where it does not end, the first half of the run stands for it. */
+/** Names the total that the start-up dominates, if any. If it never ends, the first half of the run is used instead. */
 function dominatedBy(startup: StartupRecord, durationUs: number): string | undefined {
   const { completed, firstHalf } = startup;
   const first = completed ?? firstHalf;

@@ -1,34 +1,34 @@
-/** Counts what was put on the air, what became of it, and what each node would have put on the air besides. */
+/** Counts transmissions, losses and frames dropped before transmission. */
 
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
 import { COPY_GAP_US } from "../../../sim/radio/ieee802154/low-power-listening.ts";
 import { LayerTally } from "./layers.ts";
 
-/** Outcomes of frames that never got on the air, booked at their senders. */
+/** Outcomes of frames that were never transmitted; reported at the sender. */
 const DROPPED: ReadonlySet<FrameOutcome> = new Set(["queue-full", "channel-access-failure"]);
 
 /**
- * Totals are of what is really on the air: frames, acknowledgements, polls, each repetition, and every copy of a strobe. A
- * frame that death or the end of the run cuts counts whole.
+ * Totals include data frames, acknowledgements, polls, retries and every strobe copy. A frame cut short by node death or the end of the run
+ * counts in full.
  */
 export class Traffic implements Observer {
   frames = 0;
   bytes = 0;
   airtimeUs = 0;
-  /** Of the frames, the copies of strobes after the first. */
+  /** Strobe copies after the first; included in `frames`. */
   copies = 0;
   readonly layers = new LayerTally();
   readonly losses = new Map<FrameOutcome, number>();
-  /** For how long each node had the channel, µs: its airtime, and the gaps between the copies of its strobes. */
+  /** Channel time per node, µs: airtime plus the gaps between strobe copies. */
   readonly occupiedUs: Float64Array;
-  /** The part of it that acknowledgements took. */
+  /** The acknowledgements' part of it. */
   readonly acknowledgingUs: Float64Array;
-  /** Frames that each node began, acknowledgements and copies not counted. */
+  /** Frames started per node, excluding acknowledgements and copies. */
   readonly begun: Float64Array;
-  /** Frames of each node that found its queue full, or never the channel free. */
+  /** Frames per node dropped for a full queue or channel access failure. */
   readonly dropped: Float64Array;
-  /** Bytes of the frame that each node began last. */
+  /** Size of each node's latest frame. */
   private readonly lastBytes: Float64Array;
 
   constructor(nodes: number) {
@@ -57,7 +57,7 @@ export class Traffic implements Observer {
     this.lastBytes[node] = onAirBytes;
   }
 
-  /** A strobe is over: its sender has begun nothing else since. */
+  /** Called at the end of a strobe, before its sender starts another frame. */
   copiesOnAir(node: number, _startUs: number, copies: number, airtimeUs: number): void {
     const bytes = copies * this.lastBytes[node];
     this.frames += copies;

@@ -1,11 +1,11 @@
-/** Machines that run a language model together, as somebody measured them. */
+/** Types and network presets for published benchmarks of distributed LLM inference. */
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { type InferenceSettings, inferenceSettings } from "../../../sim/protocol/resonance/inference/settings.ts";
 import { writtenUs } from "../../scenario/quantity.ts";
 import type { SwitchedChoice } from "../build/network.ts";
 
-/** A local network of the catalogue, and what its users say of theirs. */
+/** A catalogue network, with optional overrides. */
 export type ClusterNetwork = Pick<SwitchedChoice, "network" | "roundTrip" | "bitRate">;
 
 /** Machines that run a model together. */
@@ -13,31 +13,31 @@ export interface Cluster {
   readonly model: LanguageModel;
   readonly machines: readonly MachineSpeed[];
   readonly network: ClusterNetwork;
-  /** Settings of the protocol that differ from its defaults. */
+  /** Protocol settings that differ from the defaults. */
   readonly settings: Partial<InferenceSettings> & Pick<InferenceSettings, "split">;
 }
 
-/** A cluster that somebody measured. */
+/** One published measurement. */
 export interface PublishedRun {
   /** Program, model and machines; unique. */
   readonly row: string;
-  /** As printed. */
+  /** The figure as printed. */
   readonly published: string;
   readonly unit: "ms/token" | "tokens/s";
   readonly source: string;
   readonly cluster: Cluster;
-  /** Its machines, where the catalogue has them: who asks `resonance cluster` about them gets the catalogue's figures. */
+  /** Catalogue name of its machines, if any; `resonance cluster` uses the catalogue's figures for them. */
   readonly board?: string;
-  /** It set a default of the simulator, so that it tests its form only. */
+  /** Used to fit a simulator default, so it tests only the model's form. */
   readonly isFitted?: true;
-  /** Why the simulator is off, where that is known. */
+  /** Known reason for the simulator's deviation. */
   readonly reason?: string;
 }
 
-/** Conversations are so short that their keys do not count; published runs say nothing of them. */
+/** Short enough for the KV cache not to matter; the sources give no lengths. */
 const PROMPT = 1;
 const ANSWER = 1000;
-/** As in scenarios, but programs hand bare numbers on. */
+/** Returns the scenario defaults, except that hidden states are sent as raw tensors. */
 export const usualSettings = (): Omit<InferenceSettings, "model" | "split"> => ({
   machines: undefined,
   layers: undefined,
@@ -48,7 +48,7 @@ export const usualSettings = (): Omit<InferenceSettings, "model" | "split"> => (
   states: "f16",
   kept: 0,
   format: "tensor",
-  // What programs take for each state that they hand on, if they are like those to which the default was fitted.
+  // Software overhead per hidden state sent, as for the programs to which the default was fitted.
   handling: writtenUs(inferenceSettings.handling.default),
   sums: { perLayer: 2, through: "all" },
 });

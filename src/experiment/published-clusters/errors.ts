@@ -1,4 +1,4 @@
-/** How far off predictions of published clusters are. */
+/** Error of an analytic throughput estimate against the published cluster benchmarks. */
 
 import { MS_PER_S } from "../../../sim/base/units.ts";
 import { medianOf } from "../statistics/averages.ts";
@@ -6,20 +6,20 @@ import type { PublishedRun } from "./cluster.ts";
 import { reckonedTokensPerS } from "./reckon.ts";
 import { publishedRuns } from "./runs.ts";
 
-/** Sizes of relative errors in tokens a second, without a sign: 0.1 is 10 % too fast or too slow. */
+/** Absolute relative errors in tokens per second: 0.1 is 10 % too fast or too slow. */
 export interface ClusterErrors {
-  /** Clusters that were predicted. */
+  /** Number of clusters predicted. */
   readonly runs: number;
   readonly median: number;
   readonly worst: number;
 }
 
-/** As published, whatever the unit. */
+/** Converts the published figure to tokens per second. */
 export function publishedTokensPerS({ published, unit }: PublishedRun): number {
   return unit === "ms/token" ? MS_PER_S / Number(published) : Number(published);
 }
 
-/** Of one user's tokens, by how the model was split; without the runs that set a constant of the simulator. Takes about a millisecond. */
+/** Computes the errors of single-user runs for one kind of split, excluding fitted runs. Takes about 1 ms. */
 export function clusterErrors(split: "pipeline" | "tensor"): ClusterErrors {
   const errors = publishedRuns
     .filter(({ cluster, isFitted }) => cluster.settings.split === split && !isFitted)

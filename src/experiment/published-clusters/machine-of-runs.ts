@@ -1,4 +1,4 @@
-/** Machines as programs make them: two figures at most, from published runs of one machine alone. */
+/** Fits a machine's effective speed (at most two parameters) to published single-machine runs. */
 import { BITS_PER_BYTE, MS_PER_S, US_PER_MS } from "../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import {
@@ -7,35 +7,34 @@ import {
   outputNeeds,
 } from "../../../sim/protocol/resonance/inference/language-model.ts";
 
-/** A machine alone wrote with this model. */
 export interface Run {
   readonly model: LanguageModel;
-  /** For a token. */
+  /** Time per token. */
   readonly ms: number;
 }
 
-/** Arithmetic never limits how fast one user's tokens come, and memory holds what was run. */
+/** Single-user generation is never compute-bound, and the models fit in memory. */
 const UNLIMITED = { memoryBytes: Number.POSITIVE_INFINITY, operationsPerS: 1e18 } as const;
 
-/** Bytes that a token of a model takes a machine to read. */
+/** Bytes read from memory per token. */
 function readBytes(model: LanguageModel): number {
   return model.layers * layerNeeds(model).readBytes + outputNeeds(model).readBytes;
 }
 
-/** The machine whose bandwidth alone explains a run. */
+/** Fits the memory bandwidth to one run. */
 export function machineOf({ model, ms }: Run): MachineSpeed {
   return { ...UNLIMITED, bytesPerS: (MS_PER_S * readBytes(model)) / ms, layerUs: 0 };
 }
 
-/** The machine whose bandwidth and time for a layer come closest to its runs. */
+/** Fits the memory bandwidth and per-layer overhead to several runs. */
 export function machineOfRuns(runs: readonly Run[]): MachineSpeed {
   const [perByte, perLayer] = closest(runs.map(({ model, ms }) => [readBytes(model) / ms, model.layers / ms]));
   return { ...UNLIMITED, bytesPerS: MS_PER_S / perByte, layerUs: US_PER_MS * perLayer };
 }
 
 /**
- * The same for a program whose output matrix is slower than its layers, which take no time beside.
- * @returns with it the bits of a weight that would take as long in the output matrix
+ * Fits a program whose output matrix is slower than its layers, without per-layer overhead.
+ * @returns the machine, and the equivalent bits per weight of the output matrix
  */
 export function machineWithSlowOutput(runs: readonly Run[]): readonly [MachineSpeed, outputBits: number] {
   const [perByte, perWeight] = closest(
@@ -47,7 +46,7 @@ export function machineWithSlowOutput(runs: readonly Run[]): readonly [MachineSp
   return [{ ...UNLIMITED, bytesPerS: MS_PER_S / perByte, layerUs: 0 }, (BITS_PER_BYTE * perWeight) / perByte];
 }
 
-/** The a and b, none below 0, for which a · x + b · y is closest to 1 in all rows: least squares. */
+/** Non-negative least-squares solution of a · x + b · y = 1. */
 function closest(rows: readonly (readonly [x: number, y: number])[]): readonly [number, number] {
   let [xx, xy, yy, x1, y1] = [0, 0, 0, 0, 0];
   for (const [x, y] of rows) {

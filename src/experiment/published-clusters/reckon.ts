@@ -1,4 +1,4 @@
-/** How fast a cluster writes for one user, by a formula: the simulator gives nearly the same, in a thousand times the time. */
+/** Closed-form single-user throughput. Nearly equal to the simulator's result, and 1,000 times faster. */
 import { type LocalNetwork, localNetworks } from "../../../models/link/local-networks.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../sim/base/units.ts";
 import { wireBytes } from "../../../sim/net/wire.ts";
@@ -12,7 +12,7 @@ import { type Cluster, type ClusterNetwork, usualSettings } from "./cluster.ts";
 
 const BYTES = { f16: 2, i8: 1, q4: 0.5, sparse: 2 } as const;
 
-/** Tokens a second. */
+/** Estimates a cluster's tokens per second. */
 export function reckonedTokensPerS(cluster: Cluster): number {
   const { model, machines, network, settings } = cluster;
   const {
@@ -35,7 +35,7 @@ export function reckonedTokensPerS(cluster: Cluster): number {
   const part = 1 / machines.length;
   const slowestUs = Math.max(...machines.map((machine) => layerUs(model, machine, part)));
   const others = (machines.length - 1) * messageUs;
-  // Sums go back one after another, so that the next parts come one after another by themselves.
+  // Sums are returned in sequence, which also staggers the next partial results.
   const sumUs = sums.through === "all" ? delayUs + others : 2 * delayUs + others + messageUs;
   const scoresUs = delayUs + sendingUs(network, 4 * model.vocabulary * (1 - part));
   const writingUs = outputUs(model, machines[0]!) * (sums.through === "all" ? part : 1);
@@ -51,7 +51,7 @@ function outputUs(model: LanguageModel, { bytesPerS }: MachineSpeed): number {
   return (US_PER_S * outputNeeds(model).readBytes) / bytesPerS;
 }
 
-/** Half a round trip on average: all orders of magnitude of its range are equally likely. */
+/** Mean one-way delay, for a log-uniform round-trip time. */
 function delayOf({ network, roundTrip = localNetworks[network].roundTripUs }: ClusterNetwork): number {
   if (typeof roundTrip === "number") return roundTrip / 2;
   const [shortest, longest] = roundTrip;

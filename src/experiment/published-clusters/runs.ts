@@ -1,6 +1,6 @@
 /**
- * Clusters that others measured, each with what it takes to run it here. Figures of machines come from runs of one machine alone, with the
- * same program; where one is named beside a row, it is of the same model.
+ * All published cluster measurements. Machine speeds come from single-machine runs of the same program; one named beside a row also uses
+ * the same model.
  */
 
 import type { PublishedRun } from "./cluster.ts";

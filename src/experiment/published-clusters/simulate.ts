@@ -1,4 +1,4 @@
-/** Runs a published cluster in the simulator: its machines, its network, and the protocol `inference`. */
+/** Simulates a published cluster with the `inference` protocol. */
 import { defineComputer } from "../../../models/board/computer/computer.ts";
 import { localNetworks } from "../../../models/link/local-networks.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
@@ -11,14 +11,13 @@ import { machinesOf } from "../build/machines.ts";
 import { buildNetwork } from "../build/network.ts";
 import { type Cluster, type ClusterNetwork, usualSettings } from "./cluster.ts";
 
-/** The world goes on by so much until tokens have come. */
+/** The simulation advances in these steps until enough tokens have arrived. */
 const STEP_US = 1000;
 const DURATION_US = 1000 * US_PER_S;
 const SEED = "published clusters";
-/** Linux, TCP_RTO_MIN. Nothing is lost here, so that it never counts. */
+/** Linux TCP_RTO_MIN. Has no effect, since nothing is lost. */
 const TIMEOUT_US = 200_000;
 
-/** What a model's shape may leave out. */
 const LEFT_OUT = {
   queryWidth: undefined,
   experts: undefined,
@@ -27,7 +26,10 @@ const LEFT_OUT = {
   outputBits: undefined,
 };
 
-/** Tokens a second, of all users together. @throws Error where none comes */
+/**
+ * Returns the simulated tokens per second, over all users.
+ * @throws Error if too few tokens are generated
+ */
 export function simulatedTokensPerS({ model, machines, network, settings }: Cluster): number {
   const nodes = machines.map(nodeOf);
   const all = { ...usualSettings(), model: { ...LEFT_OUT, ...model }, ...settings };
@@ -46,7 +48,7 @@ export function simulatedTokensPerS({ model, machines, network, settings }: Clus
   return (US_PER_S * (last - users)) / (timesUs[last - 1]! - timesUs[users - 1]!);
 }
 
-/** How many tokens of each user are timed, behind the first: where no delay is drawn by chance, one is as good as many. */
+/** Tokens timed per user after the first; one suffices if delays are constant. */
 function timedTokens({ network, roundTrip = localNetworks[network].roundTripUs }: ClusterNetwork): number {
   return typeof roundTrip === "number" || roundTrip[0] === roundTrip[1] ? 1 : 50;
 }

@@ -1,4 +1,4 @@
-/** Sums and averages of plain numbers. */
+/** Sum, mean and median. */
 
 export function sumOf(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0);
@@ -8,7 +8,7 @@ export function meanOf(values: readonly number[]): number {
   return sumOf(values) / values.length;
 }
 
-/** Of an even number of values, the mean of the two in the middle. */
+/** For an even count, the mean of the two middle values. */
 export function medianOf(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted.length / 2;

@@ -1,4 +1,4 @@
-/** The first whole number after `few`, up to `enough`, from which on something holds. Neither end is tried. */
+/** Binary search for the first integer in (`low`, `high`] at which a monotone predicate holds. Neither end is tested. */
 export function firstWhere(few: number, enough: number, holds: (at: number) => boolean): number {
   while (enough - few > 1) {
     const middle = Math.floor((few + enough) / 2);

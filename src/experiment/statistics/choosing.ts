@@ -1,20 +1,17 @@
 /**
- * Choosing settings in some worlds and judging them in others. Who has more settings would else look better by chance.
- * Which worlds choose follows from their position alone, never from results, so that worlds can be added at any time.
+ * Splits seeds into a tuning set and an evaluation set, so that protocols with more settings gain no selection bias. The split depends only
+ * on a seed's position, so seeds can be added at any time.
  */
 
-/** One world in so many chooses, the first of them first; all others judge. */
+/** Every nth seed, starting with the first, is used for tuning. */
 const CHOOSING_EVERY = 4;
 
-/** Whether the world at this position chooses, where there is something to choose. */
+/** Whether the seed at this position is used for tuning, if there is anything to tune. */
 export function isChoosing(position: number): boolean {
   return position % CHOOSING_EVERY === 0;
 }
 
-/**
- * How many worlds must be run until so many of them have judged.
- * @param position of the first of them
- */
+/** Returns how many seeds must be run from `position` on to get this many evaluation seeds. */
 export function worldsUntil(judging: number, position: number): number {
   let left = judging;
   let next = position;
@@ -22,13 +19,13 @@ export function worldsUntil(judging: number, position: number): number {
   return next - position;
 }
 
-/** Of the probability of an error, the part that the first choice has. Six worlds that agree suffice with it. */
+/** Share of α spent on the first choice; six agreeing seeds then suffice. */
 const FIRST_PART = 0.85;
 
 /**
- * The part of the probability of an error that a choice has. A choice may change as worlds are added, and each one is
- * looked at: the first has most of the probability, each new one the same part of what is left.
- * @param choices each a name for what was chosen, in the order in which they were made; the last one counts
+ * Returns the share of α spent on the latest choice. The choice may change as seeds are added; each new one gets a geometrically smaller
+ * share.
+ * @param choices names of the choices, in chronological order
  */
 export function partOfLast(choices: readonly string[]): number {
   const distinct = [...new Set(choices)];

@@ -1,35 +1,35 @@
-/** Compares what two protocols need, by log ratios over the same worlds. */
+/** Paired comparison of two protocols' costs, by log ratios over the same seeds. */
 import { exp, ln } from "../../../sim/base/maths.ts";
 import { firstWhere } from "./bisect.ts";
 import { type Interval, intervalOf, sampleOf } from "./interval.ts";
 import { majorityOf } from "./sign-sequence.ts";
 
-/** `equal` in practice, `first` or `second` needs less, or `open`: not yet certain. */
+/** `equal` within the margin, `first` or `second` costs less, or `open` (undecided). */
 export type Outcome = "equal" | "first" | "second" | "open";
 
 export interface Comparison {
   readonly outcome: Outcome;
-  /** Of ln(first / second). Infinite while nothing can be said. */
+  /** Confidence interval of ln(first / second); infinite with too few seeds. */
   readonly interval: Interval;
-  /** Mean of the log ratios; NaN without a world. */
+  /** Mean log ratio; NaN without data. */
   readonly mean: number;
-  /** Worlds in which both have a value. */
+  /** Number of seeds for which both have a value. */
   readonly worlds: number;
 }
 
 export interface ComparisonRule {
-  /** Probability of a wrong outcome, however often one looks. */
+  /** Anytime-valid probability of a wrong outcome. */
   readonly alpha: number;
-  /** Share of the larger value by which two may differ and still are equal in practice. */
+  /** Equivalence margin, as a share of the larger value. */
   readonly margin: number;
 }
 
-/** Beyond so many worlds a forecast is worth nothing. */
+/** Forecasts beyond this many seeds are meaningless. */
 const FORESEEN_MAX = 10_000;
-/** From which count on standard deviations mean something. */
+/** Minimum sample size for a meaningful standard deviation. */
 const FORECAST_MIN = 3;
 
-/** ln(first / second) for each world in which both are known. Two that need nothing are equal. */
+/** Returns ln(first / second) for each seed where both are defined. Two zeros count as equal. */
 export function logRatios(
   first: readonly (number | undefined)[],
   second: readonly (number | undefined)[],
@@ -42,12 +42,12 @@ export function logRatios(
   });
 }
 
-/** The quotients between which first / second lies. */
+/** Converts an interval of log ratios to ratios. */
 export function quotientsOf({ low, high }: Interval): Interval {
   return { low: exp(low), high: exp(high) };
 }
 
-/** Compares two by their {@link logRatios}, at any time and as often as one likes. */
+/** Compares two protocols by their {@link logRatios}; valid under repeated testing. */
 export function compare(ratios: readonly number[], { alpha, margin }: ComparisonRule): Comparison {
   const sample = sampleOf(ratios);
   const interval = intervalOf(sample, alpha);
@@ -59,19 +59,19 @@ export function compare(ratios: readonly number[], { alpha, margin }: Comparison
   };
 }
 
-/** Whose log ratio lies within ± this is equal in practice. */
+/** Log ratios within ± this limit count as equal. */
 function limitOf(margin: number): number {
   return -ln(1 - margin);
 }
 
-/** Who needs less does so for certain, and by more than the margin as far as one can tell. */
+/** A winner needs an interval that excludes 0 and a mean beyond the margin. */
 function outcomeOf({ low, high }: Interval, mean: number, limit: number): Outcome {
   if (low >= -limit && high <= limit) return "equal";
   if (high < 0 && mean < -limit) return "first";
   return low > 0 && mean > limit ? "second" : "open";
 }
 
-/** So many worlds settle a comparison if all of them agree. */
+/** Seeds needed to decide a comparison if all agree. */
 function fewestWorlds(alpha: number): number {
   let count = FORECAST_MIN;
   while (majorityOf(count, alpha) > count) count++;
@@ -79,8 +79,8 @@ function fewestWorlds(alpha: number): number {
 }
 
 /**
- * About how many more worlds settle an open comparison, were they like those seen; `undefined` where that cannot be
- * foreseen, and 0 where it is settled. Of very few worlds, it is how many are needed at least.
+ * Estimates the extra seeds needed to decide a comparison, if they resemble those seen: 0 if decided, `undefined` if unpredictable. With
+ * very few seeds it is a lower bound.
  */
 export function worldsMissing(ratios: readonly number[], { alpha, margin }: ComparisonRule): number | undefined {
   const sample = sampleOf(ratios);

@@ -1,15 +1,19 @@
-/** When one needs so much more than another that further worlds would not turn it. */
+/** Early elimination: a cost difference so large that more seeds would not reverse it. */
 import { ln } from "../../../sim/base/maths.ts";
 
 /**
- * One that needs half as much again in each world. In two worlds, fewer than one in a hundred of the pairs that are in truth
- * equal look so, even where a storm triples what one needs in a tenth of all worlds (`npm run check:errors`). Own choice.
+ * 1.5 times the cost in every seed. With two seeds, under 1 % of truly equal pairs look so, even if outliers triple the cost in a tenth of
+ * the seeds (`npm run check:errors`). Our choice.
  */
 const FAR = ln(1.5);
-/** Worlds that it takes. One may be a storm. */
+/** A single seed may be an outlier. */
 export const FAR_WORLDS = 2;
 
-/** @param logRatios ln(one / other), a value for each world @param worlds so many at least */
+/**
+ * Whether the first costs far more than the second in every seed.
+ * @param logRatios ln(first / second) per seed
+ * @param worlds minimum number of seeds
+ */
 export function isFarMore(logRatios: readonly number[], worlds: number = FAR_WORLDS): boolean {
   return logRatios.length >= worlds && logRatios.every((ratio) => ratio >= FAR);
 }

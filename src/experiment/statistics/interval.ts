@@ -1,11 +1,8 @@
 /**
- * Intervals for what is typical of worlds, valid whenever one looks at them.
- *
- * The t-sequence is about the mean and keeps its promise for normal differences. Where worlds are of two kinds, the first
- * few may agree closely by chance, and the t-sequence alone errs far too often (`npm run check:errors`). No method can
- * promise anything about the mean of an unknown distribution (R. Bahadur, L. Savage, Annals of Mathematical Statistics
- * 1956), but one can about the median. So an interval here holds both: that of the t-sequence, and that of the sign
- * sequence, which keeps its promise for every distribution.
+ * Anytime-valid confidence intervals over seeds.
+ * The t-sequence covers the mean of normal differences, but errs far too often on bimodal data, where the first few seeds may agree by
+ * chance (`npm run check:errors`). No distribution-free interval exists for the mean (R. Bahadur, L. Savage, Annals of Mathematical
+ * Statistics 1956), but the sign sequence gives one for the median. An interval here is the hull of both.
  */
 import { majorityOf } from "./sign-sequence.ts";
 import { tFactor } from "./t-sequence.ts";
@@ -17,30 +14,30 @@ export interface Interval {
 
 const EVERYTHING: Interval = { low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY };
 
-/** Values, one of each world, with what intervals take from them. */
+/** One value per seed, with summary statistics. */
 export interface Sample {
   /** Ascending. */
   readonly sorted: readonly number[];
   readonly mean: number;
-  /** Divided by n; not finite where a value is not. */
+  /** Population standard deviation (divisor n); not finite if a value is not. */
   readonly deviation: number;
 }
 
 export function sampleOf(values: readonly number[]): Sample {
   const sorted = values.toSorted((a, b) => a - b);
-  // In the order of size, so that the order of arrival changes no bit.
+  // Sum in sorted order, so that the result is independent of arrival order.
   const mean = sorted.reduce((sum, value) => sum + value, 0) / sorted.length;
   const deviation = Math.sqrt(sorted.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / sorted.length);
-  // Equal values have no deviation, whatever the rounding of their mean.
+  // Equal values have zero deviation, despite rounding in the mean.
   return sorted[0] === sorted.at(-1)
     ? { sorted, mean: sorted[0] ?? Number.NaN, deviation: 0 }
     : { sorted, mean, deviation };
 }
 
 /**
- * The interval that holds the median of all worlds, and their mean where differences are about normal.
- * @param alpha the probability with which any interval of the sequence may miss it
- * @param count of worlds: other than those seen, it tells what to expect if more worlds are like these
+ * Returns an interval that covers the median, and the mean if the values are about normal.
+ * @param alpha probability that any interval of the sequence misses
+ * @param count sample size; a larger one forecasts the interval for more seeds like these
  */
 export function intervalOf(sample: Sample, alpha: number, count: number = sample.sorted.length): Interval {
   const seen = sample.sorted.length;

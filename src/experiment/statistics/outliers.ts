@@ -1,12 +1,12 @@
-/** Worlds that stand apart from all others: one storm may decide a total. And those that have not been seen. */
+/** Detects outlier seeds, which may dominate a total, and bounds the frequency of unobserved ones. */
 import { pow } from "../../../sim/base/maths.ts";
 import { medianOf } from "./averages.ts";
 
 /** Modified z-score from which a value is an outlier (B. Iglewicz, D. Hoaglin, "How to Detect and Handle Outliers", 1993). */
 const OUTLYING = 3.5;
-/** Median absolute deviation of a standard normal distribution, by which the score is scaled. */
+/** Median absolute deviation of the standard normal distribution. */
 const NORMAL_MAD = 0.6745;
-/** With fewer worlds, none can be called unusual. */
+/** Smaller samples have no outliers. */
 const WORLDS_MIN = 8;
 
 export interface Parted {
@@ -14,7 +14,7 @@ export interface Parted {
   readonly outliers: readonly number[];
 }
 
-/** Values that lie together, and those far away from them. More than a quarter of all are no outliers but another half. */
+/** Separates outliers from ordinary values. If they exceed a quarter of the sample, they are a second mode and none is returned. */
 export function partOutliers(values: readonly number[]): Parted {
   const all = { ordinary: values, outliers: [] };
   if (values.length < WORLDS_MIN) return all;
@@ -26,8 +26,8 @@ export function partOutliers(values: readonly number[]): Parted {
 }
 
 /**
- * What happens in a smaller share of all worlds than this may well be in none of those seen.
- * @param alpha the probability with which none of them would show what happens in just this share
+ * Returns the frequency below which an event may plausibly be absent from all observed seeds.
+ * @param alpha probability of missing an event of exactly that frequency
  */
 export function unseenShare(worlds: number, alpha: number): number {
   return 1 - pow(alpha, 1 / worlds);

@@ -1,34 +1,29 @@
 /**
- * Between which bounds the share of all worlds lies in which something holds, whenever one looks.
- *
- * The likelihood of what was seen under a share q, averaged over q, divided by that under the true share p, is a martingale that
- * starts at 1: it ever reaches 1/α with a probability of at most α (J. Ville, 1939; H. Robbins, 1970). The bounds hold every share for
- * which it has stayed below.
+ * Confidence sequence for the proportion of seeds in which a condition holds.
+ * The likelihood averaged over a prior, divided by the likelihood under the true proportion, is a martingale starting at 1, so it ever
+ * reaches 1/α with probability at most α (J. Ville, 1939; H. Robbins, 1970). The bounds contain every proportion for which it is below
+ * that.
  */
 import { exp, ln } from "../../../sim/base/maths.ts";
 import type { Interval } from "./interval.ts";
 
-/**
- * Most of the weight is on "always", the rest is spread evenly: own choice. Where something always holds, 32 worlds show at 5 % that
- * it does in 90 %; spread evenly alone, it would take 69.
- */
+/** The rest of the prior is uniform. Our choice: 32 successes in a row then show 90 % at α = 5 %; a uniform prior alone needs 69. */
 const ALWAYS = 0.72;
-/** Halvings of an interval of shares: more change no digit that is shown. */
+/** Enough for all displayed digits. */
 const STEPS = 40;
 
-/** How often something held, in so many worlds. */
+/** Number of seeds in which a condition held, and the total. */
 export interface Held {
   readonly holds: number;
   readonly worlds: number;
 }
 
-/** With which probability each bound may ever be wrong. */
+/** Anytime-valid error probability of each bound. */
 export interface BoundErrors {
   readonly low: number;
   readonly high: number;
 }
 
-/** The logarithm of the likelihood of what was seen, averaged over all shares. */
 function averaged({ holds, worlds }: Held): number {
   // ∫ q^holds (1 − q)^misses dq = holds! misses! / (worlds + 1)!
   let even = -ln(worlds + 1);
@@ -36,12 +31,11 @@ function averaged({ holds, worlds }: Held): number {
   return holds === worlds ? ln(ALWAYS + (1 - ALWAYS) * exp(even)) : ln(1 - ALWAYS) + even;
 }
 
-/** The logarithm of the likelihood of what was seen under a share between 0 and 1. */
 function under({ holds, worlds }: Held, share: number): number {
   return holds * ln(share) + (worlds - holds) * ln(1 - share);
 }
 
-/** The bounds of the share. */
+/** Returns anytime-valid bounds on the proportion. */
 export function shareBounds(held: Held, errors: BoundErrors): Interval {
   const { holds, worlds } = held;
   if (worlds === 0) return { low: 0, high: 1 };

@@ -1,19 +1,16 @@
-/** Between which bounds a share lies that was counted in several worlds. */
+/** Confidence interval for a proportion pooled over several seeds. */
 import type { Interval } from "./interval.ts";
 
-/** How many of some cases were hits, in one world. */
+/** Hits and cases of one seed. */
 export interface Counted {
   readonly hits: number;
   readonly of: number;
 }
 
-/** Of the normal distribution, for 95 %. */
+/** Normal quantile for 95 % confidence. */
 const Z = 1.96;
 
-/**
- * The same of Student's t distribution, where a spread is taken from few worlds: its expansion in powers of 1 / freedom, which
- * is less than 1 % too small from 3 on.
- */
+/** The same quantile of Student's t, by its expansion in 1 / freedom; less than 1 % too small from 3 degrees of freedom on. */
 function studentT(freedom: number): number {
   if (freedom <= 2) return freedom === 1 ? 12.706 : 4.303;
   const [third, fifth, seventh] = [
@@ -25,8 +22,8 @@ function studentT(freedom: number): number {
 }
 
 /**
- * The 95 % interval of a share, by Wilson's score. Where worlds differ by more than chance would let them, cases of a world
- * have common causes: they then count for fewer, by their design effect. `undefined` without a case.
+ * Returns the 95 % Wilson score interval; `undefined` without cases. If seeds are overdispersed, the sample size is divided by the design
+ * effect.
  */
 export function shareInterval(worlds: readonly Counted[]): Interval | undefined {
   const known = worlds.filter(({ of }) => of > 0);
@@ -42,7 +39,7 @@ export function shareInterval(worlds: readonly Counted[]): Interval | undefined 
   return { low: share === 0 ? 0 : Math.max(0, middle - radius), high: share === 1 ? 1 : Math.min(1, middle + radius) };
 }
 
-/** The variance of the share as the worlds show it, divided by that of independent cases. */
+/** Observed variance between seeds, divided by that of independent cases. */
 function designEffect(worlds: readonly Counted[], share: number, cases: number): number {
   const count = worlds.length;
   if (count < 2 || share === 0 || share === 1) return 1;

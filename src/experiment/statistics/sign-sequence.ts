@@ -1,16 +1,14 @@
 /**
- * Between which of the values seen the median lies, whenever one looks and however the values are distributed.
- *
- * No more than half of all values lie above the median. Who bets on "above" each time multiplies the stake by 2p if it
- * comes true and by 2 (1 − p) if not, and on average gains nothing; so the stake ever reaches 1/α with a probability of
- * at most α (J. Ville, 1939). The same holds below. It is the sign test, made for looking again and again.
+ * Sign sequence: a distribution-free confidence sequence for the median (a sequential sign test).
+ * At most half of the values lie above the median. A bet on "above" multiplies the wealth by 2p on a hit and by 2 (1 − p) on a miss, with
+ * no expected gain, so the wealth ever reaches 1/α with probability at most α (J. Ville, 1939). Likewise for "below".
  */
 import { pow } from "../../../sim/base/maths.ts";
 import { firstWhere } from "./bisect.ts";
 
 /**
- * How the stake is spread over p. Most of it is on "always", so that six worlds that agree suffice at 5 %: fewer never can,
- * since five agree by chance in 1 of 16 cases. The rest finds smaller majorities.
+ * Mixture over p. Most weight is on p = 1, so that six agreeing seeds suffice at 5 %; five agree by chance once in 16. The rest detects
+ * smaller majorities.
  */
 const BETS: readonly (readonly [p: number, share: number])[] = [
   [1, 0.72],
@@ -19,14 +17,14 @@ const BETS: readonly (readonly [p: number, share: number])[] = [
   [0.57, 0.06],
 ];
 
-/** What a stake of 1 has become after so many hits. */
+/** Wealth after these hits and misses, starting from 1. */
 export function stakeAfter(hits: number, misses: number): number {
   return BETS.reduce((sum, [p, share]) => sum + share * pow(2 * p, hits) * pow(2 * (1 - p), misses), 0);
 }
 
 /**
- * How many values must lie on one side of a number before it cannot be the median; more than `count` where none suffice.
- * @param alpha the probability with which the median may ever be excluded, on either side
+ * Returns how many values must lie on one side of a number to reject it as the median; above `count` if none suffice.
+ * @param alpha two-sided probability of ever excluding the median
  */
 export function majorityOf(count: number, alpha: number): number {
   return firstWhere(Math.floor(count / 2), count + 1, (hits) => stakeAfter(hits, count - hits) >= 2 / alpha);

@@ -15,15 +15,15 @@
 import { pow } from "../../../sim/base/maths.ts";
 
 /**
- * c², the one free parameter, the same for all studies: leads of about two standard deviations (1/c = 2.2) are found
- * soonest. Between 5 and 100 worlds no other choice narrows the interval by more than a tenth.
+ * c², the only free parameter, fixed for all studies. Effects of about two standard deviations (1/c = 2.2) are detected soonest. Between 5
+ * and 100 seeds, no other value narrows the interval by more than 10 %.
  */
 export const PRIOR_PRECISION = 0.2;
 
 /**
- * Half the width of the interval, in standard deviations of the values seen (divided by n). Infinite for very few values.
- * @param count of the values
- * @param alpha the probability with which any of all intervals, however often one looks, may miss the mean
+ * Returns the interval's half-width in sample standard deviations (divisor n); infinite for very few values.
+ * @param count sample size
+ * @param alpha probability that any interval of the sequence misses the mean
  */
 export function tFactor(count: number, alpha: number): number {
   const prior = PRIOR_PRECISION / (count + PRIOR_PRECISION);

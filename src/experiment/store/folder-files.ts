@@ -1,4 +1,4 @@
-/** From what a run gave to the files of its result folder. */
+/** Serialises a run into the files of its result folder. */
 import type { RunResult } from "../result.ts";
 import type { RunTables } from "../tables/description.ts";
 import {
@@ -17,24 +17,24 @@ import { jsonDocument } from "./result-json.ts";
 import { sha256Of } from "./sha256.ts";
 import { parquetOf } from "./write-table.ts";
 
-/** Everything that a folder keeps of a run. */
+/** Everything stored for a run. */
 export interface Kept {
   readonly result: RunResult;
   readonly tables: RunTables;
-  /** The scenario as it was given. */
+  /** The scenario as given. */
   readonly scenarioText: string;
-  /** The scenario with every default filled in: what to run again. */
+  /** The scenario with all defaults filled in, for reproduction. */
   readonly resolvedText: string;
-  /** Copies of what the scenario names: path in the folder → text. */
+  /** Copies of the scenario's input files, by path in the folder. */
   readonly inputs: FolderFiles;
-  /** Traces, where there are any: path in the folder → file. */
+  /** Trace files, by path in the folder. */
   readonly traces?: FolderFiles;
-  /** Where the run stood at an instant, if that was asked for: a checkpoint's document. */
+  /** Checkpoint document, if requested. */
   readonly checkpointText?: string | undefined;
   readonly manifest: Omit<Manifest, "contents">;
 }
 
-/** The files, the same bytes for the same run. The tables are left as they are. */
+/** Returns the folder's files, byte-identical for the same run. Does not modify the tables. */
 export function filesOf(kept: Kept): FolderFiles {
   const { result, tables, scenarioText, resolvedText, inputs, traces, checkpointText, manifest } = kept;
   const files: FolderFiles = {

@@ -1,42 +1,42 @@
-/** Where everything lies in a result folder. */
+/** File layout of a result folder. */
 import { TABLES, type TableName } from "../tables/description.ts";
 
 export const RESULT_FILE = "result.json";
 export const SCENARIO_FILE = "scenario.yaml";
 export const RESOLVED_FILE = "resolved.yaml";
 export const MANIFEST_FILE = "manifest.json";
-/** Where the run stood at an instant, if that was asked for. */
+/** Present only if a checkpoint was requested. */
 export const CHECKPOINT_FILE = "checkpoint.json";
-/** The page: made from the rest, so that it can be made again; the manifest does not vouch for it. */
+/** Derived from the other files, so not covered by the manifest. */
 export const REPORT_FILE = "report.html";
-/** Pictures of the page's charts, for which the same holds. */
+/** Chart images; derived like the report. */
 export const CHARTS_FOLDER = "charts";
 export const TABLES_FOLDER = "tables";
 export const INPUTS_FOLDER = "inputs";
-/** Traces, where they were asked for. */
+/** Present only if traces were requested. */
 export const TRACE_FOLDER = "trace";
 const TRACE_FILE = /^trace\/([A-Za-z][A-Za-z0-9-]{0,63})\.parquet$/;
 
 export const TABLE_NAMES = Object.keys(TABLES) as TableName[];
-/** Tables whose file is left out where they have no rows: few runs have any, and older folders know nothing of them. */
+/** Tables whose file is omitted when empty; few runs have rows, and older folders lack them. */
 export const RARE_TABLES: readonly TableName[] = ["heard"];
 
-/** The path of a table, from the folder. */
+/** Relative path of a table. */
 export function tableFile(name: TableName): string {
   return `${TABLES_FOLDER}/${name}.parquet`;
 }
 
-/** The path of a protocol's trace, from the folder. */
+/** Relative path of a protocol's trace. */
 export function traceFile(protocol: string): string {
   return `${TRACE_FOLDER}/${protocol}.parquet`;
 }
 
-/** The protocol of whose trace a path is; `undefined` where it is another file's. */
+/** Returns the protocol name if the path is a trace file. */
 export function tracedProtocol(path: string): string | undefined {
   return TRACE_FILE.exec(path)?.[1];
 }
 
-/** What every result folder holds beside its manifest. */
+/** Files in every result folder, besides the manifest. */
 export const ALWAYS_THERE: readonly string[] = [
   RESULT_FILE,
   SCENARIO_FILE,
@@ -44,8 +44,7 @@ export const ALWAYS_THERE: readonly string[] = [
   ...TABLE_NAMES.filter((name) => !RARE_TABLES.includes(name)).map(tableFile),
 ];
 
-/** What a result folder may hold as well. */
 export const SOMETIMES_THERE: readonly string[] = [CHECKPOINT_FILE, ...RARE_TABLES.map(tableFile)];
 
-/** What a run writes: path from the folder → content. */
+/** File contents by relative path. */
 export type FolderFiles = { readonly [path: string]: string | Uint8Array };

@@ -1,4 +1,4 @@
-/** Stored results, read back: whole, or not at all. */
+/** Reads and verifies a result folder. */
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import * as Result from "effect/Result";
@@ -22,14 +22,14 @@ import { resultFrom } from "./result-json.ts";
 import { sha256Of } from "./sha256.ts";
 import { StoreError } from "./store-error.ts";
 
-/** What a result folder holds. */
+/** Contents of a result folder. */
 export interface StoredRun {
   readonly result: RunResult;
   readonly tables: RunTables;
   readonly manifest: Manifest;
-  /** The scenario as it was given. */
+  /** The scenario as given. */
   readonly scenarioText: string;
-  /** The scenario with every default filled in: what to run again. */
+  /** The scenario with all defaults filled in, for reproduction. */
   readonly resolvedText: string;
 }
 
@@ -38,19 +38,18 @@ const HOW_TO_MEND = "run its resolved.yaml again, or restore the folder";
 
 /**
  * Reads a result folder.
- * @throws {StoreError} where it is none, where files are missing or not as they were written, or where this version cannot
- * read it
+ * @throws {StoreError} if it is not one, files are missing or modified, or the format is unsupported
  */
 export async function openResults(folder: string): Promise<StoredRun> {
   const manifest = readManifest(folder);
   const missing = ALWAYS_THERE.find((path) => !Object.hasOwn(manifest.contents, path));
   if (missing !== undefined)
     throw new StoreError(join(folder, MANIFEST_FILE), "no mention of it", missing, HOW_TO_MEND);
-  // Traces are large, and for whoever asks about causes.
+  // Skip traces, which are large.
   const wanted = Object.keys(manifest.contents).filter((path) => tracedProtocol(path) === undefined);
   const read = new Map(wanted.map((path) => [path, checkedFile(folder, path, manifest)]));
   const text = (path: string) => read.get(path)!.toString("utf8");
-  // What only asks for the manifest needs no reader of tables.
+  // Imported lazily: reading only the manifest needs no Parquet reader.
   const { tableFrom } = await import("./read-table.ts");
   const tables = await Promise.all(
     TABLE_NAMES.map(async (name) => {
@@ -69,7 +68,10 @@ export async function openResults(folder: string): Promise<StoredRun> {
   };
 }
 
-/** The manifest of a result folder, nothing else looked at. @throws {StoreError} */
+/**
+ * Reads only the manifest of a result folder.
+ * @throws {StoreError}
+ */
 export function readManifest(folder: string): Manifest {
   if (!(statSync(folder, { throwIfNoEntry: false })?.isDirectory() ?? false)) {
     throw new StoreError(folder, "no such folder", "a result folder", HOW_TO_MAKE);
@@ -100,7 +102,7 @@ function storedResult(text: string, file: string): RunResult {
   }
 }
 
-/** Whether this version can read what another one wrote. */
+/** Throws unless this version supports the folder's format. */
 function checkFormat(data: Partial<Manifest> | null, file: string): void {
   const expected = `a manifest of a run, format ${FORMAT}`;
   if (data === null || typeof data !== "object" || typeof data.version !== "string") {
@@ -115,7 +117,10 @@ function checkFormat(data: Partial<Manifest> | null, file: string): void {
   }
 }
 
-/** A file of the folder, byte for byte as it was written. @throws {StoreError} */
+/**
+ * Reads a file and verifies its checksum against the manifest.
+ * @throws {StoreError}
+ */
 export function checkedFile(folder: string, path: string, manifest: Manifest): Buffer {
   const isKnown =
     ALWAYS_THERE.includes(path) ||
@@ -138,14 +143,13 @@ export function checkedFile(folder: string, path: string, manifest: Manifest): B
   return bytes;
 }
 
-/** Whether a path names a copy of an input, directly in its folder; only code keeps its own folders there. */
+/** Whether a path is a copied input. Only code inputs may have subfolders. */
 function isInput(path: string): boolean {
   const [folder, ...names] = path.split("/");
   const isName = (name: string) => /^[^\\]+$/.test(name) && name !== "." && name !== "..";
   return folder === INPUTS_FOLDER && (names.length === 1 || /^code-\d+$/.test(names[0] ?? "")) && names.every(isName);
 }
 
-/** A file's bytes; `undefined` where there is no readable file. */
 function contentOf(file: string): Buffer | undefined {
   try {
     return readFileSync(file);

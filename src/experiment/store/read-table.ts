@@ -1,16 +1,16 @@
-/** Tables from their Parquet files. */
+/** Reads result tables from Parquet files. */
 import { type DecodedArray, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
 import { type ColumnDescription, TABLES, type Table, type TableName } from "../tables/description.ts";
 import { StoreError } from "./store-error.ts";
 import { schemaOf } from "./write-table.ts";
 
-/** More rows than any run writes: what claims to have more is no table of ours. */
+/** Sanity limit: no run writes this many rows. */
 const ROWS_MAX = 20_000_000;
 
 /**
- * The table in a file.
- * @param file what errors call it
- * @throws {StoreError} where the bytes are no Parquet file, or one of other columns
+ * Parses a table.
+ * @param file name for error messages
+ * @throws {StoreError} if the bytes are not Parquet or the columns differ
  */
 export async function tableFrom<Name extends TableName>(
   name: Name,
@@ -76,7 +76,7 @@ async function columnsFrom<Name extends TableName>(
   return Object.fromEntries([...columns].map(([column, { data }]) => [column, data])) as Table<Name>;
 }
 
-/** Copies a piece of a column to where it belongs. Returns how many rows that were. */
+/** Copies a column chunk into place and returns its row count. */
 function fill(data: string[] | Float64Array, piece: DecodedArray, rowStart: number): number {
   const end = Math.min(data.length, rowStart + piece.length);
   for (let row = rowStart; row < end; row++) {
@@ -87,7 +87,7 @@ function fill(data: string[] | Float64Array, piece: DecodedArray, rowStart: numb
   return end - rowStart;
 }
 
-/** The columns of a schema, each with its name and type. */
+/** Lists a schema's columns as name and type. */
 export function described(schema: FileMetaData["schema"]): readonly string[] {
   return schema.slice(1).map((element) => `${element.name} ${element.repetition_type} ${element.type}`);
 }

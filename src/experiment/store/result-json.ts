@@ -1,12 +1,15 @@
-/** Results as JSON. JSON has no infinity: what never ends is null there, as what is undefined. */
+/** JSON encoding of results. Infinity is stored as null, like undefined values. */
 import type { Life, ProtocolResult, RunResult } from "../result.ts";
 
-/** A JSON document for people and programs. */
+/** Formats indented JSON with a final newline. */
 export function jsonDocument(content: object): string {
   return `${JSON.stringify(content, undefined, 2)}\n`;
 }
 
-/** A result from its document: lives without end are endless again; older ones tell no unit. @throws SyntaxError */
+/**
+ * Parses a result, restoring infinite lifetimes. Older documents have no sensor unit.
+ * @throws SyntaxError
+ */
 export function resultFrom(document: string): RunResult {
   const result = JSON.parse(document) as RunResult;
   const protocols = Object.entries(result.protocols).map(([name, protocol]) => [name, withEndlessLives(protocol)]);
@@ -25,7 +28,6 @@ function withEndlessLives(protocol: ProtocolResult): ProtocolResult {
   };
 }
 
-/** A life as a document has it. */
 type StoredLife = { readonly [key in keyof Life]: Life[key] | null };
 
 function endless(life: Life | null): Life | null {

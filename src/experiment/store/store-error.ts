@@ -1,11 +1,11 @@
-/** Stored results that cannot be read. */
+/** Thrown when stored results cannot be read. */
 export class StoreError extends Error {
   override readonly name = "StoreError";
-  /** The file or folder that is wrong. */
+  /** The offending file or folder. */
   readonly file: string;
   readonly found: string;
   readonly expected: string;
-  /** What to do, where something can be done. */
+  /** Suggested remedy, if any. */
   readonly hint: string | undefined;
 
   constructor(file: string, found: string, expected: string, hint?: string) {

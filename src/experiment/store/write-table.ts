@@ -1,16 +1,16 @@
-/** Tables as Parquet files: the same bytes for the same table. */
+/** Writes result tables as Parquet files, deterministically. */
 import { type DecodedArray, parquetMetadata, type SchemaElement } from "hyparquet";
 import { parquetWriteBuffer } from "hyparquet-writer";
 import { type ColumnDescription, TABLES, type Table, type TableName } from "../tables/description.ts";
 import { VERSION } from "../version.ts";
 
-/** Where a file says what its columns mean: JSON, column → { doc, unit }. */
+/** Metadata key of the column documentation: JSON, column → { doc, unit }. */
 export const COLUMNS_KEY = "resonance-sim.columns";
 
 /**
- * A table's file.
- * @param sensorUnit the unit of what sensors measure, where one is known
- * @throws RangeError where a column that always has a value holds a NaN
+ * Encodes a table as Parquet.
+ * @param sensorUnit unit of the sensor readings, if known
+ * @throws RangeError if a required column holds NaN
  */
 export function parquetOf<Name extends TableName>(
   name: Name,
@@ -30,20 +30,20 @@ export function parquetOf<Name extends TableName>(
   return withTypedGroups(new Uint8Array(bytes));
 }
 
-/** In a footer without rows: `num_rows` 0, then the empty list `row_groups` of elements without a type, then another list. */
+/** Footer bytes of an empty table: `num_rows` 0, the empty untyped list `row_groups`, then another list. */
 const UNTYPED_GROUPS = [0x16, 0x00, 0x19, 0x00, 0x19] as const;
-/** The type of such elements: struct (Thrift compact protocol, "List and set"). */
+/** Element type "struct" (Thrift compact protocol, "List and set"). */
 const STRUCT = 0x0c;
 
-/** The library leaves the list of row groups without a type where it is empty, which strict readers refuse. */
+/** Sets the element type of an empty row-group list. The library omits it, which strict readers reject. */
 export function withTypedGroups(bytes: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
   const at = Buffer.from(bytes.buffer).indexOf(Uint8Array.from(UNTYPED_GROUPS));
-  // With rows, pages come first and may hold anything; their `num_rows` is not 0.
+  // In a non-empty file the pattern may occur in page data.
   if (at >= 0 && Number(parquetMetadata(bytes.buffer).num_rows) === 0) bytes[at + 3] = STRUCT;
   return bytes;
 }
 
-/** The Parquet schema of a table: it depends on the description only, never on what a run wrote. */
+/** Returns a table's Parquet schema, which is independent of the data. */
 export function schemaOf(name: TableName): SchemaElement[] {
   return schemaFrom("table", TABLES[name]);
 }
@@ -53,7 +53,7 @@ interface StoredColumn {
   readonly isOptional?: true;
 }
 
-/** The Parquet schema of described columns. */
+/** Builds a Parquet schema from column descriptions. */
 export function schemaFrom(name: string, described: { readonly [column: string]: StoredColumn }): SchemaElement[] {
   const columns = Object.entries(described);
   return [
@@ -79,7 +79,6 @@ const PHYSICAL = {
   boolean: { type: "BOOLEAN" },
 } as const satisfies { readonly [type: string]: Partial<SchemaElement> };
 
-/** A column as the writer takes it. */
 function stored(
   { type, isOptional }: ColumnDescription,
   data: readonly string[] | Float64Array,

@@ -1,11 +1,10 @@
-/** The arms of a study from a plan and its results, wherever these are kept. */
+/** Builds a study's arms from a plan and its results, independent of storage. */
 import { metricsFrom } from "./flat-metrics.ts";
 import { type Arm, MEASURES, type Measures, type Parameters, type Study, type Written } from "./study.ts";
 
 /**
- * Reads the measures of results whose numbers lie in these columns.
- * @param more names of further metrics that are wanted
- * @returns a reader of one result's numbers
+ * Returns a function that reads one result's measures from numbers in these columns.
+ * @param more further metrics to include
  */
 export function measuresIn(
   columns: readonly string[],
@@ -17,17 +16,17 @@ export function measuresIn(
   return (numbers) => metricsFrom(names, (index) => numbers[wanted[index]!] ?? Number.NaN) as unknown as Measures;
 }
 
-/** An arm in one combination of swept values. */
+/** An arm in one cell. */
 export interface PlacedArm {
   readonly arm: number;
   readonly protocol: string;
-  /** The combination. */
+  /** The cell's swept values. */
   readonly parameters: () => Parameters;
 }
 
 /**
- * The swept settings that an arm reads: those that are the same in every cell that it stands for, of all that differ. Protocols
- * with the same settings are one arm, by the name that comes first; the others' cells say nothing of it.
+ * Returns the swept parameters that each arm depends on: those equal in all its cells. Protocols with identical settings share an arm; only
+ * the first protocol's cells count.
  */
 export function parametersByArm(cells: Iterable<PlacedArm>): ReadonlyMap<number, Parameters> {
   const found = new Map<number, { readonly protocol: string; readonly own: { [path: string]: Written } }>();
@@ -41,7 +40,10 @@ export function parametersByArm(cells: Iterable<PlacedArm>): ReadonlyMap<number,
   return new Map([...found].map(([arm, { own }]) => [arm, own]));
 }
 
-/** Tells settings that are chosen for a protocol from circumstances. @param isSwept leaves settings out that are no part of an arm */
+/**
+ * Returns a function that splits parameters into tuned parameters and factors.
+ * @param isSwept filters out settings that are not part of an arm
+ */
 export function partedBy({ axes }: Pick<Study, "axes">, isSwept: (path: string) => boolean = () => true) {
   const chosen = new Set(axes.filter(({ isChoice }) => isChoice).flatMap(({ paths }) => paths));
   return (parameters: Parameters = {}): Pick<Arm, "choices" | "circumstances"> => {

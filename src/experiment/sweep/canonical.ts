@@ -1,10 +1,10 @@
-/** Hashes of plain data, whatever the order of its keys. */
+/** Canonical JSON and hashes of plain data, independent of key order. */
 import { sha256Of } from "../store/sha256.ts";
 
-/** Digits of a key: 128 bits, which no number of results makes collide. */
+/** 128 bits, enough to rule out collisions. */
 const DIGITS = 32;
 
-/** Plain data as JSON with its keys in order; what is `undefined` is left out. */
+/** Serialises with sorted keys, omitting `undefined` members. */
 export function canonical(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map((one) => canonical(one ?? null)).join(",")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
@@ -14,7 +14,7 @@ export function canonical(value: unknown): string {
   return `{${members.map(([key, member]) => `${JSON.stringify(key)}:${canonical(member)}`).join(",")}}`;
 }
 
-/** The key of plain data: 32 hexadecimal digits. */
+/** Hashes plain data to 32 hexadecimal digits. */
 export function keyOfData(value: unknown): string {
   return sha256Of(canonical(value)).slice(0, DIGITS);
 }

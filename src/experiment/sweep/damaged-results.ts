@@ -1,12 +1,12 @@
-/** Results whose rows are not as they were written. */
+/** Reports and deletes corrupt result rows. */
 import type { Statements } from "./statements.ts";
 import { SweepStoreError } from "./store-error.ts";
 
-/** So many are named. */
+/** Maximum number of results named in the message. */
 const NAMED_MAX = 3;
 
 export class DamagedResultsError extends SweepStoreError {
-  /** Their rows in the store. */
+  /** Row ids in the store. */
   readonly ids: readonly number[];
 
   constructor(store: Statements, ids: readonly number[]) {
@@ -28,7 +28,7 @@ function nameOf(store: Statements, id: number): string {
   return `${row?.protocol ?? "unknown protocol"}, seed ${row?.seed ?? "unknown"}`;
 }
 
-/** Takes damaged results away, so that they are missing. */
+/** Deletes results, so that they are simulated again. */
 export function forget(store: Statements, ids: readonly number[]): void {
   const remove = store.statement("DELETE FROM results WHERE id = ?");
   store.transaction(() => {

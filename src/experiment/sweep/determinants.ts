@@ -1,7 +1,6 @@
 /**
- * What determines a result: the world's settings, the settings that a protocol reads, the content of the files that they
- * name; beside these the seed and the simulation's code. A result is kept under the hash of them, so that no simulation is
- * done twice, however it was asked for.
+ * Cache keys of results: hashes of the World's settings, the protocol's settings and the content of their input files. With the seed and
+ * the code hash they identify a result, so nothing is simulated twice.
  */
 import { baselineProtocols } from "../../../sim/protocol/baseline/catalogue.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
@@ -10,37 +9,36 @@ import { withFilesAt } from "../../scenario/files.ts";
 import type { Scenario } from "../../scenario/resolved.ts";
 import { keyOfData } from "./canonical.ts";
 
-/** A file that a scenario names: where it says so, what it is called in what is kept, and its content. */
+/** An input file: path of the setting that names it, stored location and content hash. */
 export interface NamedFile {
   readonly path: readonly (string | number)[];
   readonly place: string;
   readonly sha256: string;
 }
 
-/** A world without its seed. */
+/** World settings without the seed. */
 export interface WorldSettings {
   readonly key: string;
-  /** A scenario without protocols, as people would write it. */
+  /** The scenario without protocols, in its written form. */
   readonly settings: FreeSettings;
 }
 
-/** One protocol's settings in a world. */
+/** One protocol's settings, keyed together with the World's. */
 export interface ArmSettings {
   readonly key: string;
   /** Its name in the scenario. */
   readonly protocol: string;
   readonly kind: string;
-  /** Its entry under `protocols`, complete. */
+  /** Its complete entry under `protocols`. */
   readonly entry: FreeSettings;
 }
 
-/** A scenario's world and arms. */
 export interface Determinants {
   readonly world: WorldSettings;
   readonly arms: readonly ArmSettings[];
 }
 
-/** Takes a scenario apart into what determines its results. */
+/** Splits a scenario into World and arm settings, each with its cache key. */
 export function determinantsOf({ readable }: Pick<Scenario, "readable">, files: readonly NamedFile[]): Determinants {
   const byPlace = apart(withFilesAt(readable, files));
   const byContent = apart(
@@ -64,7 +62,7 @@ interface Apart {
   readonly protocols: { readonly [name: string]: FreeSettings };
 }
 
-/** Words about a scenario, its seed, its sweep, what it expects, its verdict and its references determine no result; its encoder only those of protocols that encode. */
+/** Drops the keys that affect no result. The encoder is kept only for protocols that encode. */
 function apart(readable: FreeSettings): Apart {
   const { title, description, seed, sweep, repeat, expect, verdict, references, encoder, protocols, ...world } =
     withoutExampleMarks(readable);
@@ -76,7 +74,7 @@ function apart(readable: FreeSettings): Apart {
   return { world, protocols: Object.fromEntries(entries) };
 }
 
-/** Rivals of Resonance send their samples as they are, unless they are given its filter. */
+/** Baselines send raw samples unless they use the semantic filter. */
 function encodes({ kind, report }: FreeSettings): boolean {
   return !Object.hasOwn(baselineProtocols, String(kind)) || (report as FreeSettings | undefined)?.kind === "semantic";
 }

@@ -1,20 +1,20 @@
 /**
- * What became of each alarm of a log, beside the results that it belongs to. Many results share the alarms of one log: these are kept
- * once, and of each result only how late it was with each.
+ * Stores the outcome of each logged alarm with a result. Alarms are shared by many results and stored once; each result stores only its
+ * delays.
  */
 import { crc32 } from "node:zlib";
 import type { AlarmFate } from "../alarm-fate.ts";
 import type { Statements } from "./statements.ts";
 import { damaged } from "./sums.ts";
 
-/** The row of a result by what it is kept under. */
+/** Row ids that identify a result. */
 export interface ResultKey {
   readonly code: number;
   readonly seed: number;
   readonly arm: number;
 }
 
-/** Numbers of a fate: its alarm, delay and stale time; NaN stands for `null`. */
+/** Alarm id, delay and stale time; NaN stands for `null`. */
 const NUMBERS = 3;
 
 export function keepFates(store: Statements, { code, seed, arm }: ResultKey, fates: readonly AlarmFate[]): void {
@@ -37,7 +37,7 @@ function alarmOf(store: Statements, { node, source, startMs, lastsS }: AlarmFate
   return Number(put.run(...key).lastInsertRowid);
 }
 
-/** Reads fates of results; `undefined` where the store has none at all, as of sweeps without a log. */
+/** Returns a reader of a result's alarm outcomes; `undefined` if the store has none (sweeps without a log). */
 export function fatesIn(store: Statements): ((key: ResultKey) => readonly AlarmFate[] | undefined) | undefined {
   const isThere = store.statement("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = 'fates'").get();
   if (isThere === undefined || store.statement("SELECT 1 FROM fates LIMIT 1").get() === undefined) return undefined;

@@ -1,9 +1,9 @@
 /**
- * Metrics as columns: each number of a metric by its path ("latencyS.p50"), so that a million results are kept and listed
- * as plain numbers. What is undefined is NaN there, and `null` in metrics.
+ * Converts between nested metrics and flat numeric columns ("latencyS.p50"), for storing millions of results. NaN in a column is `null` in
+ * metrics.
  */
 
-/** Visits every number of a result's metrics. Flags count as 1 and 0; texts and lists are no measures. */
+/** Visits every number in a result's metrics. Booleans count as 1 and 0; strings and arrays are skipped. */
 export function visitNumbers(metrics: object, visit: (path: string, value: number) => void, prefix = ""): void {
   for (const [name, value] of Object.entries(metrics)) {
     const path = prefix + name;
@@ -18,7 +18,7 @@ const FLAGS = new Set(["projected", "atShelfLife"]);
 
 type Tree = { [name: string]: unknown };
 
-/** Metrics from their columns. A group without any number is `null`. */
+/** Rebuilds metrics from columns. A group without any number is `null`. */
 export function metricsFrom(columns: readonly string[], numberAt: (index: number) => number): Tree {
   const root: Tree = {};
   columns.forEach((path, index) => {
@@ -36,7 +36,6 @@ export function metricsFrom(columns: readonly string[], numberAt: (index: number
   return withoutHollow(root) ?? {};
 }
 
-/** Groups that hold nothing but `null` are `null` themselves. */
 function withoutHollow(tree: Tree): Tree | null {
   let isHollow = true;
   for (const [name, value] of Object.entries(tree)) {

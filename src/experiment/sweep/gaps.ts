@@ -1,24 +1,27 @@
-/** Which results of a study are not there yet, and which shards would have brought them. */
+/** Determines which results of a study are missing, allowing for eliminated arms, and which shards they belong to. */
 import { type Dropped, resultsAhead } from "./dropped.ts";
 import type { SweepStore } from "./store.ts";
 
-/** Under which name a shard's store notes into how many parts its study is divided. */
+/** Metadata key for the study's number of shards. */
 export const PARTS = "parts";
 
-/** Results that nobody has tried to get; failed ones are no gap. */
+/** Results not yet attempted; failed ones do not count. */
 export interface Gaps {
   readonly missing: number;
   readonly all: number;
-  /** "2/3"; empty where the study is not divided. */
+  /** "2/3"; empty if the study is not sharded. */
   readonly shards: readonly string[];
 }
 
-/** The part, from 1 on, that simulates a world with a seed. */
+/** Returns the shard (from 1) that simulates a World configuration with a seed. */
 export function partFor(worldPlace: number, seedPlace: number, parts: number): number {
   return ((worldPlace + seedPlace) % parts) + 1;
 }
 
-/** @param dropped who got no further worlds: that is no gap */
+/**
+ * Counts the missing results.
+ * @param dropped eliminated arms, whose later seeds are not missing
+ */
 export function gapsIn(store: SweepStore, code: string, seeds: readonly string[], dropped: Dropped = {}): Gaps {
   const { arms, done, failed } = store.counts(code, seeds);
   const unwanted = Object.values(dropped).reduce((sum, worlds) => sum + Math.max(0, seeds.length - worlds), 0);
@@ -43,10 +46,10 @@ function shardsMissing(store: SweepStore, code: string, seeds: readonly string[]
   return [...found].sort((a, b) => a - b).map((part) => `${part}/${parts}`);
 }
 
-/** So many shards are named. */
+/** Maximum number of shards named. */
 const NAMED_MAX = 10;
 
-/** "the results of shards 2/3 and 3/3 are missing"; `undefined` where none are. */
+/** "results of shards 2/3 and 3/3 are missing"; `undefined` if none are. */
 export function gapWords({ missing, all, shards }: Gaps): string | undefined {
   if (missing === 0) return undefined;
   if (shards.length === 0) return `${missing} of ${all} results are missing`;

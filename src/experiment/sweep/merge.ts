@@ -1,8 +1,7 @@
 /**
- * Joins the results of stores that share a plan. Joining is a union: in whatever order, and however often, it comes to the same.
- *
- * The same settings, seed and code give the same digest on every machine. Where two results differ all the same, neither is taken
- * for right: the one that was there stays, marked as failed with both digests, and a sweep simulates it again.
+ * Merges sweep stores that share a plan. Merging is a union: commutative and idempotent.
+ * The same settings, seed and code must give the same digest on every machine. If two differ, the existing result is marked as failed with
+ * both digests, and the next sweep simulates it again.
  */
 import { DamagedResultsError } from "./damaged-results.ts";
 import { fatesIn, keepFates } from "./fates.ts";
@@ -11,7 +10,7 @@ import { type PlannedCell, PUT_RESULT, type SweepStore } from "./store.ts";
 import { isWhole, sumOfResult, unsealed } from "./sums.ts";
 import { keepFacts } from "./world-facts.ts";
 
-/** Two results of one key. */
+/** Results with the same key but different digests. */
 export interface Difference {
   readonly protocol: string;
   readonly seed: string;
@@ -23,11 +22,11 @@ interface StoredResult {
   readonly failure: string | null;
 }
 
-/** Results read at once. */
+/** Rows per query. */
 const PAGE = 1000;
 const DIGEST = /\b[0-9a-f]{16}\b/g;
 
-/** Adds the results of one store to another. @returns those that differ */
+/** Adds the results of one store to another and returns the conflicts. */
 export function addResults(into: SweepStore, from: SweepStore): readonly Difference[] {
   const differences: Difference[] = [];
   into.transaction(() => {
@@ -71,14 +70,14 @@ export function addResults(into: SweepStore, from: SweepStore): readonly Differe
   return differences;
 }
 
-/** Whether a result takes the place of what is there: nothing, or a mere failure. */
+/** Whether a result replaces the existing one, which must be absent or a failure. */
 function isMore(result: StoredResult, old: StoredResult | undefined): boolean {
   if (old === undefined) return true;
   if (old.digest !== null) return false;
   return result.digest !== null || result.failure! < old.failure!;
 }
 
-/** All digests that results of one key have come to, in order. */
+/** All digests recorded for one key, sorted. */
 function digestsOf(...results: readonly (StoredResult | undefined)[]): readonly string[] {
   const found = results.flatMap((one) => [
     ...(one?.digest ? [one.digest] : []),
@@ -91,7 +90,7 @@ function differenceText(digests: readonly string[]): string {
   return `Machines disagree: the same settings, seed and code gave the digests ${digests.join(" and ")}.`;
 }
 
-/** Arms of a store that are known in another, by their number in the first. */
+/** Copies the arms; returns their target ids by source id. */
 function addArms(into: SweepStore, from: SweepStore) {
   const arms = new Map<number, { readonly id: number; readonly protocol: string }>();
   const describe = into.statement("UPDATE arms SET notes = ?, reads_truth = ? WHERE id = ? AND notes IS NULL");
@@ -111,7 +110,7 @@ function addArms(into: SweepStore, from: SweepStore) {
   return arms;
 }
 
-/** Puts the numbers of a result where the other store has their columns. */
+/** Returns a function that reorders a result's numbers to the target store's columns. */
 function translator(into: SweepStore, from: SweepStore): (metrics: Uint8Array) => Uint8Array {
   const places = from.columnNames().map((name) => into.columnOf(name) - 1);
   if (places.every((place, at) => place === at)) return (metrics) => metrics;
@@ -125,7 +124,7 @@ function translator(into: SweepStore, from: SweepStore): (metrics: Uint8Array) =
   };
 }
 
-/** The plan of a store, to be given to another. */
+/** Reads a store's plan, cell by cell. */
 export function* planIn(store: SweepStore): Generator<PlannedCell> {
   const armsOf = store.statement(`SELECT m.protocol, a.key, a.kind, a.entry, w.key world, w.settings FROM cell_arms m
     JOIN arms a ON a.id = m.arm JOIN worlds w ON w.id = a.world WHERE m.cell = ? ORDER BY m.place`);

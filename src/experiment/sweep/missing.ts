@@ -1,7 +1,7 @@
-/** Which simulations of a plan have no result yet. */
+/** Lists the simulations of a plan that have no result yet. */
 import type { Statements } from "./statements.ts";
 
-/** One protocol's settings, as the store knows them. */
+/** One protocol's settings, as stored. */
 export interface StoredArm {
   readonly id: number;
   readonly protocol: string;
@@ -12,11 +12,11 @@ export interface StoredArm {
 
 export type ArmRow = StoredArm & {
   readonly world: number;
-  /** 1 for settings of the scenario itself, 0 for what is varied alone: their warnings are not to mix. */
+  /** 1 for the scenario's own settings, 0 for one-at-a-time variations; their warnings are kept apart. */
   readonly own: number;
 };
 
-/** Arms of one world each, all of them `own` or none, at most so many. */
+/** Groups arms into jobs of at most `armsMax` with the same World and `own` flag. */
 export function inJobs(rows: readonly ArmRow[], armsMax: number): readonly (readonly ArmRow[])[] {
   const jobs: ArmRow[][] = [];
   for (const row of rows) {
@@ -29,35 +29,34 @@ export function inJobs(rows: readonly ArmRow[], armsMax: number): readonly (read
   return jobs;
 }
 
-/** Simulations that are missing and share a world. */
+/** Missing simulations that share a World. */
 export interface MissingJob {
   readonly seed: string;
-  /** Among the plan's worlds, by where each is met first: the same for everybody who has the same plan. */
+  /** Index of the World by first appearance in the plan; the same on every shard. */
   readonly worldPlace: number;
   /** JSON of a scenario without protocols. */
   readonly world: string;
   readonly arms: readonly StoredArm[];
 }
 
-/** What is asked for. */
 interface Wanted {
   readonly code: string;
   readonly seeds: readonly string[];
-  /** Most simulations of a job. */
+  /** Maximum simulations per job. */
   readonly armsMax: number;
-  /** Cells at the beginning of the plan that have the scenario's own settings; left out: all. */
+  /** Number of leading cells with the scenario's own settings; default: all. */
   readonly ownCells: number | undefined;
 }
 
-/** Arms read at once. */
+/** Rows per query. */
 const PAGE = 500;
 
-/** Those of the first seed first; failed ones are tried again. */
+/** Yields the missing jobs in seed order, including failed ones. */
 export function* missingJobs(
   store: Statements,
   { code, seeds, armsMax, ownCells = Number.MAX_SAFE_INTEGER }: Wanted,
 ): Generator<MissingJob> {
-  // Read by pages of arms, not by one long cursor: results are written meanwhile.
+  // Paged instead of one long cursor, since results are written meanwhile.
   const page = store.statement(`
     SELECT id, world, protocol, kind, entry,
       EXISTS (SELECT 1 FROM cell_arms m WHERE m.arm = arms.id AND m.cell < ?) own FROM arms

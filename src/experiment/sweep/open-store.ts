@@ -1,14 +1,16 @@
-/** Opens the file of a sweep's results. */
 import { existsSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
 import { openDatabase } from "./sqlite.ts";
 import { SweepStoreError } from "./store-error.ts";
 import { SCHEMA, STORE_FORMAT, SUM_COLUMN, SUM_TRIGGERS } from "./store-schema.ts";
 
-/** What is to be done with a file: `begin` makes one where there is none, `read` needs one and writes nothing to it. */
+/** `begin` creates the file if needed; `read` requires it and never writes. */
 export type Access = "begin" | "read";
 
-/** @throws SweepStoreError where the file is something else, of a newer format, or missing */
+/**
+ * Opens a sweep's database.
+ * @throws SweepStoreError if the file is missing, not a store, or of a newer format
+ */
 export async function openResults(path: string, access: Access): Promise<DatabaseSync> {
   if (access === "read" && !existsSync(path))
     throw new SweepStoreError(`There is no ${path}: name a folder that \`resonance sweep\` has written.`);
@@ -34,7 +36,7 @@ export async function openResults(path: string, access: Access): Promise<Databas
   return db;
 }
 
-/** Whether results have sums: versions without them have written none. */
+/** Whether the results table has a checksum column; older versions wrote none. */
 export function hasSums(db: DatabaseSync): boolean {
   return db.prepare("SELECT 1 FROM pragma_table_info('results') WHERE name = 'sum'").get() !== undefined;
 }

@@ -1,4 +1,4 @@
-/** Reads a study from a store's results. */
+/** Reads a study from a sweep store. */
 import type { AlarmFate } from "../alarm-fate.ts";
 import { metricsRead } from "../expect/expected.ts";
 import { withIdleListeningWarning } from "../metrics/idle-listening.ts";
@@ -11,20 +11,20 @@ import type { SweepStore } from "./store.ts";
 import type { Arm, Measures, Parameters, Study } from "./study.ts";
 import { isWhole } from "./sums.ts";
 
-/** What a study has beside its arms. */
+/** A study's metadata, without its results. */
 export type StudyHeader = Omit<Study, "arms" | "failures" | "flip"> & {
   readonly flip?: PlannedFlip;
-  /** Ids of the arms that were clearly beaten, each with the number of worlds that it got; left out where there are none. */
+  /** Seeds run by each eliminated arm, by arm id. */
   readonly dropped?: Dropped;
 };
 
-/** Failures that are told; more of them are alike. */
+/** Maximum number of failures reported. */
 const FAILURES_MAX = 20;
 
 /**
- * Everything that the plan's arms have come to, by this code and over the header's seeds.
- * @param more names of metrics to read beside those that every study holds
- * @throws {DamagedResultsError} where results are not as they were written
+ * Reads the results of all planned arms for the header's code and seeds.
+ * @param more extra metrics to read
+ * @throws {DamagedResultsError} on a checksum mismatch
  */
 export function readStudy(
   store: SweepStore,
@@ -32,7 +32,7 @@ export function readStudy(
   more: readonly string[] = [],
 ): Study {
   const parameters = parametersByArm(placedIn(store));
-  // With --flip, settings that vary one at a time are no part of an arm: they are reported with their steps.
+  // With --flip, settings varied one at a time are reported with their steps, not as part of an arm.
   const isSwept = new Set(header.axes.flatMap(({ paths }) => paths));
   const parted = partedBy(header, (path) => flip === undefined || isSwept.has(path));
   const { worlds, fates } = worldsByArm(store, header, more);
@@ -46,7 +46,7 @@ export function readStudy(
   const arms = rows.map((row): Arm => {
     const id = String(row.key);
     const after = dropped[id];
-    // Workers may have been ahead when it was beaten.
+    // Discard results that workers finished after the arm was eliminated.
     const counted = <A>(all: readonly (A | undefined)[]) =>
       all.map((one, place) => (place < (after ?? place + 1) ? one : undefined));
     return {
@@ -66,7 +66,7 @@ export function readStudy(
   return withIdleListeningWarning({ ...header, ...results, failures });
 }
 
-/** The arms of every cell, in the order of the plan. */
+/** The arms of every cell, in plan order. */
 function* placedIn(store: SweepStore): Generator<PlacedArm> {
   const cells =
     store.statement(`SELECT c.parameters, m.arm, m.protocol FROM cells c CROSS JOIN cell_arms m ON m.cell = c.id
@@ -121,14 +121,14 @@ interface ResultRow {
   readonly sum: number | null;
 }
 
-/** Puts something in its place in the list of an arm, which is made where there is none. */
+/** Sets an element of an arm's list, creating the list if needed. */
 function putAt<A>(lists: Map<number, (A | undefined)[]>, arm: number, place: number, what: A, length: number): void {
   const list = lists.get(arm) ?? new Array<undefined>(length).fill(undefined);
   list[place] = what;
   lists.set(arm, list);
 }
 
-/** The numbers of a stored result, each at the place of its column. */
+/** Decodes a stored result's numbers, in column order. */
 export function numbersFrom(bytes: Uint8Array): Float64Array {
   return new Float64Array(bytes.slice().buffer);
 }

@@ -1,6 +1,6 @@
 /**
- * A sweep's results one by one, in an order that depends on nothing but the plan: by cell, seed and protocol. They are read a
- * block at a time: memory does not grow with their number, and a sweep that is going on can write between two blocks.
+ * Lists a sweep's results in plan order: by cell, seed and protocol. They are read in blocks, so memory is bounded and a running sweep can
+ * write in between.
  */
 import { createHash } from "node:crypto";
 import { METRICS, type MetricName } from "../metrics/catalogue.ts";
@@ -15,7 +15,7 @@ import { SweepStoreError } from "./store-error.ts";
 import type { Parameters as Settings, Written } from "./study.ts";
 import { aboutDamage, checkPlan, isWhole } from "./sums.ts";
 
-/** What one protocol came to in one world, in one combination of swept values. */
+/** The result of one protocol for one cell and seed. */
 export interface ListedResult {
   readonly cell: number;
   readonly parameters: Settings;
@@ -23,56 +23,53 @@ export interface ListedResult {
   readonly protocol: string;
   readonly kind: string;
   readonly digest: string | null;
-  /** Why there are no numbers; `null` where it ended well. */
+  /** Error message; `null` on success. */
   readonly failure: string | null;
-  /** One for each of the list's metrics; NaN where undefined. Flags are 1 or 0. */
+  /** One per metric of the list; NaN if undefined. Flags are 1 or 0. */
   readonly numbers: Float64Array;
   /** Identifies the run: equal in all rows that repeat it. */
   readonly simulation: string;
 }
 
-/** A number of a metric, as a column. */
+/** A metric column. */
 export type ListedMetric = Pick<MetricColumn, "path" | "unit" | "doc" | "isFlag">;
 
-/** A swept setting, as a column. */
+/** A swept setting's column. */
 export interface ListedParameter {
   readonly path: string;
-  /** What its values are in all cells; "text" where they differ. */
+  /** Type of its values; "text" if mixed. */
   readonly type: "number" | "boolean" | "text";
 }
 
 /** All results of a sweep's plan. */
 export interface ResultList {
-  /** Swept settings, in the order in which they vary. */
+  /** Swept settings, in axis order. */
   readonly parameters: readonly ListedParameter[];
   readonly metrics: readonly ListedMetric[];
-  /** Sentences on results that are in the store but not in the list. */
+  /** Notes on stored results that the list omits. */
   readonly leftOut: readonly string[];
-  /** Once they are listed: a sentence on results that are not as they were written; `undefined` where all are. */
+  /** After iteration: a message about corrupt results, if any. */
   readonly damaged: string | undefined;
-  /** Once they are listed: how many rows repeat the simulation of an earlier row. */
+  /** After iteration: number of rows that repeat an earlier row's simulation. */
   readonly repeats: number;
   results(): Iterable<ListedResult>;
 }
 
-/**
- * Seeds of the study. Workers may have been ahead of the last one when the verdict was certain: what they had finished depends on
- * which was faster, and the verdict does not hold it.
- */
+/** SQL condition for the study's seeds. Results that workers finished after the study stopped depend on timing and are excluded. */
 const IS_IN_STUDY = `(NOT EXISTS (SELECT 1 FROM about WHERE name = '${STUDY}')
   OR seed IN (SELECT j.value FROM about, json_each(about.value, '$.seeds') j WHERE name = '${STUDY}'))`;
 
-/** Stands in the place of numbers that are not those which were written. */
+/** Failure text for a checksum mismatch. */
 const DAMAGED = "The stored result is damaged. Run the same sweep again: it is simulated again.";
-/** Results read at once: some megabytes. */
+/** Rows per query: a few megabytes. */
 const BLOCK = 1000;
-/** 64 bits: the chance of a collision among a million simulations is 3 in 100 million. */
+/** 64 bits: the collision probability among a million simulations is 3e-8. */
 const ID_DIGITS = 16;
 
 /**
- * Lists the results that the plan's code has given for the plan.
- * @param isDistinct lists each simulation once, under its first cell, with `null` for the settings that do not apply to it
- * @throws SweepStoreError where nothing was planned, or the file is damaged
+ * Lists the results for a store's current plan and code.
+ * @param isDistinct list each simulation once, under its first cell, with `null` for settings that do not apply
+ * @throws SweepStoreError if there is no plan or the file is corrupt
  */
 export function listResults(store: SweepStore, isDistinct = false): ResultList {
   try {
@@ -125,13 +122,13 @@ function parametersIn(store: SweepStore): readonly ListedParameter[] {
 
 interface Place {
   readonly metric: ListedMetric;
-  /** Where its number stands in what is stored; -1: nowhere. */
+  /** Index among the stored numbers, or -1. */
   readonly from: number;
-  /** What it is where a result does not hold it. Counts by name hold only what happened. */
+  /** Default for a missing value; named counters store only what occurred. */
   readonly otherwise: number;
 }
 
-/** Every metric, whether or not the results hold it, so that the lists of all sweeps have the same columns; then older ones. */
+/** All current metrics, stored or not, so that all sweeps have the same columns; then those of older versions. */
 function placesOf(stored: readonly string[]): readonly Place[] {
   const indices = new Map(stored.map((path, index) => [path, index]));
   const place = (metric: ListedMetric, otherwise: number): Place => {
@@ -204,7 +201,7 @@ function* results(
   }
 }
 
-/** Returns a function that empties the settings of a cell which an arm does not depend on. */
+/** Returns a function that nulls the cell settings on which an arm does not depend. */
 function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) => Settings {
   const rows = store.statement(`SELECT m.arm, m.protocol, c.parameters FROM cell_arms m JOIN cells c ON c.id = m.cell
     ORDER BY m.cell, m.place`);
@@ -219,8 +216,8 @@ function applicableSettings(store: SweepStore): (arm: number, ofCell: Settings) 
 }
 
 /**
- * Puts seeds in order: the shorter first, so that hall/2 comes before hall/10, whichever was simulated first.
- * @returns how many cells and seeds there are, and how many protocols in one cell at most
+ * Orders seeds by length first, so that hall/2 precedes hall/10.
+ * @returns the numbers of cells and seeds, and the most protocols in one cell
  */
 function orderIn(store: SweepStore): { readonly cells: number; readonly seeds: number; readonly armsMax: number } {
   store.statement("DROP TABLE IF EXISTS temp.seed_order").run();

@@ -1,4 +1,4 @@
-/** The SQLite of Node, without the warning that Node 22 prints about it. */
+/** Opens a database with node:sqlite, suppressing the warning that Node 22 prints. */
 import type { DatabaseSync } from "node:sqlite";
 
 export function openDatabase(path: string): DatabaseSync {

@@ -1,14 +1,13 @@
-/** The interface by which queries read a file of results. */
+/** Query interface of a sweep store. */
 import type { StatementSync } from "node:sqlite";
 
 export interface Statements {
-  /** The file. */
   readonly path: string;
-  /** Prepared once for each text. */
+  /** Returns a cached prepared statement. */
   statement(sql: string): StatementSync;
-  /** What was noted under a name. */
+  /** Reads a metadata value. */
   about(name: string): string | undefined;
   note(name: string, value: string): void;
-  /** Does all of something, or nothing; inside of another, with that one. */
+  /** Runs atomically; a nested call joins the outer transaction. */
   transaction(act: () => void): void;
 }

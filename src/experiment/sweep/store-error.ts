@@ -1,4 +1,4 @@
-/** Results that do not belong to a sweep, or cannot be read. The message is a sentence. */
+/** Thrown when a sweep store is unreadable or belongs to another sweep. */
 export class SweepStoreError extends Error {
   override readonly name = "SweepStoreError";
 }

@@ -1,19 +1,19 @@
-/** The file of a sweep's results, as a file. */
+/** The SQLite file of a sweep's results: schema, opening and format detection. */
 import { closeSync, openSync, readSync } from "node:fs";
 import { STUDY } from "./planned.ts";
 import { openDatabase } from "./sqlite.ts";
 import { STORE_FORMAT } from "./store-schema.ts";
 import { isSealed } from "./sums.ts";
 
-/** Where a sweep's results lie, from its folder. */
+/** Relative to the sweep's folder. */
 export const RESULTS_FILE = "results.sqlite";
 
-/** What SQLite files begin with, and where the number lies that says whose they are ("Database File Format", 1.3). */
+/** SQLite's magic string and the offset of user_version ("Database File Format", 1.3). */
 const MAGIC = "SQLite format 3\0";
 const HEADER_BYTES = 100;
 const USER_VERSION_AT = 60;
 
-/** Whether a file holds results of a sweep, as far as its first bytes tell: nothing of SQLite is loaded. */
+/** Checks the header for a sweep store, without loading SQLite. */
 export function isStoreFile(path: string): boolean {
   const header = Buffer.alloc(HEADER_BYTES);
   try {
@@ -30,7 +30,7 @@ export function isStoreFile(path: string): boolean {
   return header.toString("latin1", 0, MAGIC.length) === MAGIC && format >= 1 && format <= STORE_FORMAT;
 }
 
-/** Whether the last sweep into a file was one of the first versions, which write no sums. */
+/** Whether the file was last written by an early version without checksums. */
 export function isByFirstVersions(path: string): boolean {
   if (!isStoreFile(path)) return false;
   const db = openDatabase(path);
@@ -38,7 +38,7 @@ export function isByFirstVersions(path: string): boolean {
     const study = db.prepare("SELECT value FROM about WHERE name = ?").get(STUDY);
     return study !== undefined && !isSealed(String(study.value));
   } catch {
-    return false; // it is damaged: opening it says so
+    return false; // corrupt: reported when it is opened
   } finally {
     db.close();
   }

@@ -1,12 +1,10 @@
 /**
- * The file in which a sweep's results lie: SQLite, since one file holds a million results, can be sent to a colleague, is
- * read by every language, and keeps what was committed whenever the process is killed.
- *
- * `cells` and `cell_arms` are the plan of today; `worlds`, `arms` and `results` stay when the plan changes, so that nothing
- * is simulated twice.
+ * Schema. SQLite holds a million results in one portable file, is readable from any language, and keeps committed data if the process is
+ * killed.
+ * `cells` and `cell_arms` hold the current plan; `worlds`, `arms` and `results` outlive it, so nothing is simulated twice.
  */
 
-/** Raised where a version could not read what another wrote. */
+/** Incremented on incompatible changes. */
 export const STORE_FORMAT = 1;
 
 export const SCHEMA = `
@@ -70,10 +68,10 @@ CREATE TABLE IF NOT EXISTS fates (
 );
 `;
 
-/** Added to `results` where it is missing: the first versions knew no sums. */
+/** Migration for early versions, which had no checksums. */
 export const SUM_COLUMN = "ALTER TABLE results ADD COLUMN sum INTEGER";
 
-/** Versions without sums leave them as they are when they write: what they change has none then. */
+/** Clear a checksum when a version without checksums changes the data. */
 export const SUM_TRIGGERS = `
 CREATE TRIGGER IF NOT EXISTS results_unsummed AFTER UPDATE OF digest, metrics ON results
   WHEN NEW.sum IS NOT NULL AND NEW.sum IS OLD.sum BEGIN UPDATE results SET sum = NULL WHERE id = NEW.id; END;

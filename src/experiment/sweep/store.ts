@@ -1,4 +1,4 @@
-/** The results of a sweep in one file, and which are still missing. */
+/** SQLite store for a sweep's plan and results. */
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import type { AlarmFate } from "../alarm-fate.ts";
 import type { ArmSettings, Determinants, WorldSettings } from "./determinants.ts";
@@ -12,13 +12,13 @@ import type { Parameters } from "./study.ts";
 import { checkColumns, sumColumns, sumOfResult, sumPlan } from "./sums.ts";
 import { keepFacts } from "./world-facts.ts";
 
-/** One combination of swept values, and what determines its results. */
+/** One parameter combination with its cache keys. */
 export interface PlannedCell extends Determinants {
   readonly index: number;
   readonly parameters: Parameters;
 }
 
-/** What came of one simulation. */
+/** Result or failure of one simulation. */
 export type Finished =
   | {
       readonly arm: number;
@@ -28,19 +28,18 @@ export type Finished =
       readonly metrics: object;
       readonly notes: readonly string[];
       readonly readsTruth: boolean;
-      /** What became of each alarm of a log; left out where there is none. */
+      /** Outcome of each logged alarm, if there is a log. */
       readonly alarms?: readonly AlarmFate[];
     }
   | { readonly arm: number; readonly seed: string; readonly tookS: number; readonly failure: string };
 
-/** How much of the plan is done. */
 export interface Counts {
   readonly cells: number;
   readonly arms: number;
-  /** Simulations with a result, of the seeds asked for. */
+  /** Successful simulations among the requested seeds. */
   readonly done: number;
   readonly failed: number;
-  /** Simulations with a result, of each seed. */
+  /** Successful simulations per seed. */
   readonly doneBySeed: readonly number[];
 }
 
@@ -49,7 +48,7 @@ export { SweepStoreError } from "./store-error.ts";
 
 export class SweepStore implements Statements {
   readonly path: string;
-  /** How to read the sum of a result `r`: older files that are only read have none. */
+  /** SQL expression for the checksum of result `r`; older files opened read-only have none. */
   readonly sum: "r.sum" | "NULL";
   private readonly db: DatabaseSync;
   private readonly columns = new Map<string, number>();
@@ -63,7 +62,10 @@ export class SweepStore implements Statements {
     this.sum = hasSums(db) ? "r.sum" : "NULL";
   }
 
-  /** Opens a file of results; to `begin` also means to go on with one. @throws SweepStoreError */
+  /**
+   * Opens a store; `begin` creates or resumes one.
+   * @throws SweepStoreError
+   */
   static async open(path: string, access: Access = "begin"): Promise<SweepStore> {
     return new SweepStore(path, await openResults(path, access));
   }
@@ -72,7 +74,7 @@ export class SweepStore implements Statements {
     this.db.close();
   }
 
-  /** What was noted under a name. */
+  /** Reads a metadata value. */
   about(name: string): string | undefined {
     const row = this.statement("SELECT value FROM about WHERE name = ?").get(name);
     return row === undefined ? undefined : String(row.value);
@@ -83,8 +85,8 @@ export class SweepStore implements Statements {
   }
 
   /**
-   * Replaces the plan: results stay. All or nothing, also where making a cell throws.
-   * @param planned what the plan follows from, to be noted with it
+   * Replaces the plan atomically and keeps the results.
+   * @param planned identity of the plan, stored with it
    */
   plan(cells: Iterable<PlannedCell>, planned: Planned): void {
     this.transaction(() => {
@@ -107,9 +109,9 @@ export class SweepStore implements Statements {
   }
 
   /**
-   * Keeps what came of simulations in one world: all of them, or none where the process is killed meanwhile.
-   * @param facts what a reader must know of the world
-   * @returns how many are new: others may have been faster
+   * Atomically saves the outcomes of simulations in one World.
+   * @param facts descriptive data about the World
+   * @returns how many were new; another process may have saved some first
    */
   keep(code: string, version: string, finished: readonly Finished[], facts?: object): number {
     let added = 0;
@@ -139,16 +141,16 @@ export class SweepStore implements Statements {
     return added;
   }
 
-  /** A number that changes whenever another process writes. */
+  /** Changes whenever another process writes. */
   get foreignVersion(): number {
     return Number(this.statement("PRAGMA data_version").get()!.data_version);
   }
 
-  /** How much of the plan is done, by seed. */
+  /** Counts the plan's finished simulations, by seed. */
   counts(code: string, seeds: readonly string[]): Counts {
     const cells = Number(this.statement("SELECT count(*) n FROM cells").get()!.n);
     const arms = Number(this.statement("SELECT count(DISTINCT arm) n FROM cell_arms").get()!.n);
-    // By their texts: who only reads, perhaps from a disk that takes nothing, makes no numbers.
+    // Look up by text without creating ids, since the file may be read-only.
     const count = this.statement(`SELECT count(*) n, count(failure) failed FROM results
       WHERE code = (SELECT id FROM codes WHERE code = ?) AND seed = (SELECT id FROM seeds WHERE seed = ?)
         AND arm IN (SELECT arm FROM cell_arms)`);
@@ -159,13 +161,12 @@ export class SweepStore implements Statements {
     return { cells, arms, done, failed, doneBySeed };
   }
 
-  /** Paths of the numbers that results hold, in their order. */
+  /** Metric paths, in column order. */
   columnNames(): readonly string[] {
     this.readColumns();
     return [...this.columns.keys()];
   }
 
-  /** Prepared once for each text. */
   statement(sql: string): StatementSync {
     let statement = this.statements.get(sql);
     if (statement === undefined) {
@@ -175,7 +176,6 @@ export class SweepStore implements Statements {
     return statement;
   }
 
-  /** Does all of something, or nothing; inside of another, with that one. */
   transaction(act: () => void): void {
     if (this.isInTransaction) {
       act();
@@ -187,7 +187,7 @@ export class SweepStore implements Statements {
       act();
       this.db.exec("COMMIT");
     } catch (error) {
-      if (this.db.isTransaction) this.db.exec("ROLLBACK"); // a full disk has ended it already
+      if (this.db.isTransaction) this.db.exec("ROLLBACK"); // a full disk has already ended it
       this.ids.clear();
       this.columns.clear();
       throw error;
@@ -196,17 +196,17 @@ export class SweepStore implements Statements {
     }
   }
 
-  /** The number of a world; it is made where there is none. */
+  /** Returns a World's row id, inserting it if needed. */
   worldOf({ key, settings }: WorldSettings): number {
     return this.idOf("worlds", key, () => [JSON.stringify(settings), null, null, null]);
   }
 
-  /** The number of an arm, as above. */
+  /** Returns an arm's row id, inserting it if needed. */
   armOf({ key, protocol, kind, entry }: ArmSettings, world: number): number {
     return this.idOf("arms", key, () => [world, protocol, kind, JSON.stringify(entry), null, null]);
   }
 
-  /** The number of a row by its key; where there is none, it is made. */
+  /** Returns the row id for a key, inserting a row if needed. */
   idOf(table: keyof typeof KEYS, key: string, rest: () => readonly (string | number | null)[] = () => []): number {
     const known = this.ids.get(`${table} ${key}`);
     if (known !== undefined) return known;
@@ -223,7 +223,7 @@ export class SweepStore implements Statements {
     return id;
   }
 
-  /** Again and again, since other processes may add some. */
+  /** Reloaded each time, since other processes may add columns. */
   private readColumns(): void {
     this.columns.clear();
     for (const { id, name } of this.statement("SELECT id, name FROM columns ORDER BY id").all()) {
@@ -232,7 +232,7 @@ export class SweepStore implements Statements {
     checkColumns(this, [...this.columns.keys()]);
   }
 
-  /** Metrics as numbers, each at the place of its column. */
+  /** Encodes metrics as float64 values in column order. */
   private numbersOf(metrics: object): Uint8Array {
     const values: number[] = [];
     visitNumbers(metrics, (path, value) => {
@@ -241,7 +241,7 @@ export class SweepStore implements Statements {
     return new Uint8Array(Float64Array.from(values, (value) => value ?? Number.NaN).buffer);
   }
 
-  /** The number of a column, from 1 on; it is made where there is none. */
+  /** Returns a column's id (from 1), inserting it if needed. */
   columnOf(name: string): number {
     if (!this.columns.has(name)) this.readColumns();
     const known = this.columns.get(name);
@@ -253,12 +253,12 @@ export class SweepStore implements Statements {
   }
 }
 
-/** Writes a result: code, seed, arm, digest, failure, how long it took, numbers and sum. */
+/** Inserts or updates a result. */
 export const PUT_RESULT = `INSERT INTO results (code, seed, arm, digest, failure, took_s, metrics, sum)
   VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET digest = excluded.digest, failure = excluded.failure,
   took_s = excluded.took_s, metrics = excluded.metrics, sum = excluded.sum`;
 
-/** Tables whose rows are found by a key, with its column. */
+/** Key column of each table. */
 const KEYS = { worlds: "key", arms: "key", seeds: "seed", codes: "code" };
-/** Numbers of rows that are remembered: memory does not grow with the plan. */
+/** Bounds memory for large plans. */
 const KNOWN_MAX = 10_000;

@@ -1,8 +1,6 @@
 /**
- * A study: the results of a sweep, as a verdict and a page need them. Plain data.
- *
- * A sweep runs protocols in many worlds. A world follows from a seed and from the scenario's settings; the same seed gives
- * all arms the same sensors, losses and fades, so that they are compared pair by pair.
+ * A study: the results of a sweep as plain data, for conclusions and reports.
+ * A seed gives all arms the same sensor data, losses and fading (common random numbers), so comparisons are paired.
  */
 import type { LeftOpen } from "../../scenario/left-open.ts";
 import type { Parameters, SweptAxis, Written } from "../../scenario/sweep/axis.ts";
@@ -12,7 +10,7 @@ import type { Metrics, Reference } from "../result.ts";
 export type { LeftOpen } from "../../scenario/left-open.ts";
 export type { Parameters, SweptAxis, Written } from "../../scenario/sweep/axis.ts";
 
-/** Metrics of which every study holds the numbers, with those inside them. */
+/** Metrics present in every study, with all their components. */
 const FIRST_METRICS = [
   "transmissions",
   "forwards",
@@ -40,7 +38,7 @@ const FIRST_METRICS = [
   "nrmse",
 ] as const;
 
-/** Metrics that older stored results lack: `undefined` is not known. */
+/** Metrics that older stored results lack. */
 const LATER_METRICS = [
   "unheardEvents",
   "staleAlarmS",
@@ -66,71 +64,71 @@ const LATER_METRICS = [
 
 export const MEASURES: readonly string[] = [...FIRST_METRICS, ...LATER_METRICS];
 
-/** What is kept of one protocol in one world, by the names of its metrics. */
+/** The metrics kept for one protocol and seed. */
 export type Measures = Pick<Metrics, (typeof FIRST_METRICS)[number]> &
   Partial<Pick<Metrics, (typeof LATER_METRICS)[number]>>;
 
-/** One protocol with one choice of settings, in one set of circumstances: what is compared with others. */
+/** The unit of comparison: one protocol with fixed tuned parameters and factors. */
 export interface Arm {
-  /** Unique in the study, and the same whenever it is continued. */
+  /** Unique in the study, and stable when it is resumed. */
   readonly id: string;
   /** Name and kind in the scenario. */
   readonly protocol: string;
   readonly kind: string;
   readonly readsTruth: boolean;
-  /** Swept settings that were chosen for it; only those that it reads. */
+  /** Tuned parameters; only those that the protocol reads. */
   readonly choices: Parameters;
-  /** Swept settings of the world. Arms are comparable where these agree. */
+  /** Factors: swept World settings. Arms are comparable if these are equal. */
   readonly circumstances: Parameters;
-  /** By the position of the seed; `undefined` where it has not been run, or failed. */
+  /** Results by seed index; `undefined` if not run or failed. */
   readonly worlds: readonly (Measures | undefined)[];
-  /** Some of its worlds could not be simulated; left out where none failed. */
+  /** Present if any of its runs failed. */
   readonly hasFailed?: true;
-  /** After so many worlds it was clearly beaten and got no more; left out where it got all. */
+  /** Number of seeds after which it was eliminated, if it was. */
   readonly droppedAfter?: number;
-  /** Of the alarms of a log, what became of each, by the position of the seed; left out where that is not known. */
+  /** Outcomes of the log's alarms by seed index, if recorded. */
   readonly fates?: readonly (readonly AlarmFate[] | undefined)[];
 }
 
-/** By what a scenario wants protocols compared (`verdict`). */
+/** The scenario's comparison criteria (`verdict`). */
 export interface VerdictSettings {
   readonly by: "energy" | "battery-life";
   /**
-   * Share of the alarms that a protocol may miss; left out: little more than the most attentive one misses, and no more than a tenth;
-   * `as-the-best`: little more than that one, however much it is.
+   * Share of alarms that a protocol may miss. Default: slightly more than the best protocol, at most 10 %; `as-the-best`: the same without
+   * the cap.
    */
   readonly mayMiss?: number | "as-the-best" | undefined;
 }
 
-/** One value of a setting that was varied alone. */
+/** One value of a one-at-a-time variation. */
 export interface FlipStep {
-  /** `null` where the scenario gives protocols different values of it. */
+  /** `null` if the scenario's protocols have different values. */
   readonly value: Written;
-  /** Ids of the arms that ran with it: of the study, or of what was varied. */
+  /** Ids of the arms that ran with it, from the study or the variations. */
   readonly arms: readonly string[];
 }
 
-/** A setting that was varied alone, the rest as the scenario has it. */
+/** A setting varied one at a time. */
 export interface FlipRange {
   /** "listening interval". */
   readonly name: string;
-  /** Why just these values. */
+  /** Rationale for the values. */
   readonly source: string;
-  /** Whether steps go from small to large. */
+  /** Whether the steps ascend. */
   readonly isOrdered: boolean;
   readonly steps: readonly FlipStep[];
-  /** Position of the scenario's own value. */
+  /** Index of the scenario's own value. */
   readonly own: number;
 }
 
-/** What was varied to find out what would turn the verdict. */
+/** Sensitivity analysis: variations that test whether the conclusion changes. */
 export interface Flip {
   readonly ranges: readonly FlipRange[];
-  /** Arms that the study itself does not have. */
+  /** Arms that exist only in the variations. */
   readonly arms: readonly Arm[];
 }
 
-/** Two protocols, by their names, that differ in nothing but what they report. */
+/** Names of two protocols that differ only in their reporting policy. */
 export interface SilencePair {
   readonly everyReading: string;
   readonly changes: string;
@@ -140,47 +138,46 @@ export interface SilencePair {
 export interface Study {
   readonly title: string;
   readonly description: string | undefined;
-  /** Of the simulator. */
+  /** Simulator version. */
   readonly version: string;
-  /** Hash of the simulation code: results of different code are never in one study. */
+  /** Hash of the simulation code; a study never mixes results of different code. */
   readonly code: string;
   readonly sensorUnit: string | null;
   readonly nodes: number;
-  /** The kind of the scenario's radio; left out in older folders. */
+  /** Radio kind; absent in older folders. */
   readonly radio?: string;
   readonly durationS: number;
-  /** Of the first world; left out where it has no warm-up. */
+  /** Warm-up of the first World, if any. */
   readonly warmupS?: number;
-  /** In the order in which they are run. */
+  /** In run order. */
   readonly seeds: readonly string[];
   readonly axes: readonly SweptAxis[];
   readonly arms: readonly Arm[];
-  /** Settings varied alone; left out where that was not asked for. */
+  /** Sensitivity analysis, if requested. */
   readonly flip?: Flip;
-  /** What has not been simulated yet, in words; left out where nothing is missing. */
+  /** Description of the missing results, if any. */
   readonly missing?: string;
-  /** Runs that failed, each in a sentence. */
+  /** One message per failed run. */
   readonly failures: readonly string[];
-  /** Sentences that a reader must know, of the first world. */
+  /** Warnings from the first World. */
   readonly warnings: readonly string[];
-  /** What decides over battery lives and the scenario does not say; older studies do not tell. */
+  /** Unspecified parameters that affect lifetime; absent in older studies. */
   readonly leavesOpen?: readonly LeftOpen[];
-  /** Whether alarm limits are examples that nobody has chosen; left out where they are not. */
+  /** Present if the alarm limits are unedited examples. */
   readonly hasExampleAlarms?: boolean;
   readonly assumptions: readonly string[];
-  /** Protocols that differ in silence alone; left out where there are none, and in results of older versions. */
+  /** Protocols that differ only in suppression; absent if there are none, and in older results. */
   readonly silencePairs?: readonly SilencePair[];
-  /** What the scenario says of verdicts; left out where it says nothing. */
   readonly verdict?: VerdictSettings;
-  /** Values from elsewhere to show beside the results; left out where the scenario has none. */
+  /** External values to show beside the results. */
   readonly references?: readonly Reference[];
-  /** Whether the results decided when to stop (`--until certain`); left out where they did not, and in older folders. */
+  /** Present if sequential stopping was used (`--until certain`); absent in older folders. */
   readonly isUntilCertain?: true;
-  /** What the scenario expects; left out where it expects nothing. */
+  /** The scenario's expectations, if any. */
   readonly expect?: readonly string[];
-  /** By how much the clock of a log is ahead of UTC, from which instants on (`null`: always); left out where nothing says it. */
+  /** UTC offsets of the log's clock and their start times (`null`: always), if known. */
   readonly clock?: readonly { readonly fromMs: number | null; readonly offsetMs: number }[];
-  /** Changes to the scenario for all runs, each "path=value"; left out where there are none, and in results of older versions. */
+  /** Overrides for all runs, each "path=value"; absent if there are none, and in older results. */
   readonly set?: readonly string[];
   /** The command that repeats the study. */
   readonly command: string;

@@ -1,13 +1,12 @@
 /**
- * Sums over what a store holds, by which a damaged file shows: a disk or a copy that turns bits would otherwise change figures
- * without a word. CRC-32 finds every change of up to 32 neighbouring bits, and costs little beside reading. What versions without
- * sums have written has none, and is taken as it is.
+ * Checksums that detect silent corruption of a sweep store. CRC-32 is cheap and detects every burst error of up to 32 bits. Data from
+ * versions without checksums is accepted unchecked.
  */
 import { crc32 } from "node:zlib";
 import type { Statements } from "./statements.ts";
 import { SweepStoreError } from "./store-error.ts";
 
-/** What a result's sum is over, beside its numbers. */
+/** Fields covered by a result's checksum, besides its numbers. */
 export interface SummedResult {
   readonly arm: number;
   readonly seed: string;
@@ -18,14 +17,14 @@ export function sumOfResult({ arm, seed, digest }: SummedResult, metrics: Uint8A
   return crc32(metrics, crc32(`${arm} ${seed} ${digest}`));
 }
 
-/** Whether a result's row is as it was written; also where nobody summed it. */
+/** Whether a row matches its checksum or has none. */
 export function isWhole(row: SummedResult & { readonly metrics: Uint8Array; readonly sum: number | null }): boolean {
   return row.sum === null || row.sum === sumOfResult(row, row.metrics);
 }
 
 const SEAL = /^\{"sum":(\d+),/;
 
-/** JSON of an object that has members, with a sum over its text as one more: other versions read past it. */
+/** Adds a checksum member to the JSON of a non-empty object; other versions ignore it. */
 export function sealed(json: string): string {
   return `{"sum":${crc32(json)},${json.slice(1)}`;
 }
@@ -34,7 +33,10 @@ export function isSealed(text: string): boolean {
   return SEAL.test(text);
 }
 
-/** Such JSON without its sum. @throws {SweepStoreError} where it is not as it was written */
+/**
+ * Verifies and strips the checksum.
+ * @throws {SweepStoreError} on a mismatch
+ */
 export function unsealed(text: string, path: string): string {
   const seal = SEAL.exec(text);
   if (seal === null) return text;
@@ -43,12 +45,12 @@ export function unsealed(text: string, path: string): string {
   return json;
 }
 
-/** Under which name a store notes the sum over its plan. A trigger takes it away where a version without sums plans. */
+/** Metadata key of the plan's checksum. A trigger deletes it when a version without checksums replans. */
 const PLAN_SUM = "plan-sum";
-/** The same over the names of the first columns: `count sum`. */
+/** Metadata key of the first column names' checksum: `count sum`. */
 const COLUMNS_SUM = "columns-sum";
 
-/** Everything that says which settings and seeds results belong to, as texts. */
+/** Queries for the text covered by the plan's checksum. */
 const PLAN_TEXTS = [
   "SELECT id || ' ' || parameters text FROM cells ORDER BY id",
   "SELECT cell || ' ' || place || ' ' || arm || ' ' || protocol text FROM cell_arms ORDER BY cell, place",
@@ -70,13 +72,16 @@ export function sumPlan(store: Statements): void {
   store.note(PLAN_SUM, sumOfPlan(store));
 }
 
-/** Whether the plan is as it was written; also where nobody summed it. */
+/** Whether the plan matches its checksum or has none. */
 export function isPlanWhole(store: Statements): boolean {
   const sum = store.about(PLAN_SUM);
   return sum === undefined || sum === sumOfPlan(store);
 }
 
-/** @throws {SweepStoreError} where the plan is not as it was written */
+/**
+ * Verifies the plan's checksum.
+ * @throws {SweepStoreError} on a mismatch
+ */
 export function checkPlan(store: Statements): void {
   if (isPlanWhole(store)) return;
   throw new SweepStoreError(
@@ -90,23 +95,26 @@ export function sumColumns(store: Statements, names: readonly string[]): void {
   store.note(COLUMNS_SUM, `${names.length} ${sumOfNames(names)}`);
 }
 
-/** @throws {SweepStoreError} where the names of columns are not as they were written */
+/**
+ * Verifies the column names' checksum.
+ * @throws {SweepStoreError} on a mismatch
+ */
 export function checkColumns(store: Statements, names: readonly string[]): void {
   const [count, sum] = (store.about(COLUMNS_SUM) ?? "").split(" ").map(Number);
   if (sum !== undefined && sum !== sumOfNames(names.slice(0, count))) throw damaged(store.path);
 }
 
-/** A file of which too little is left to go on with it. */
+/** Creates the error for an unrecoverably corrupt file. */
 export function damaged(path: string): SweepStoreError {
   return new SweepStoreError(
     `${path} is damaged: its content is not what was written. Use a copy of it, or move it away and run the same sweep again, which simulates everything again.`,
   );
 }
 
-/** What SQLite says of a damaged file: SQLITE_CORRUPT and SQLITE_NOTADB, with what it may add in higher bits. */
+/** SQLITE_CORRUPT and SQLITE_NOTADB; extended codes add higher bits. */
 const CORRUPT = [11, 26];
 
-/** The error, in words for people where a damaged file is the cause. */
+/** Replaces SQLite's corruption errors with a readable one; returns others unchanged. */
 export function aboutDamage(error: unknown, path: string): unknown {
   const { code, errcode } = (error ?? {}) as { readonly code?: string; readonly errcode?: number };
   return code === "ERR_SQLITE_ERROR" && CORRUPT.includes((errcode ?? 0) & 0xff) ? damaged(path) : error;

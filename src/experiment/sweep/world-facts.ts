@@ -1,17 +1,14 @@
-/**
- * What a reader must know of worlds, such as how many nodes there are, and warnings. It comes with results; of each world that
- * of the first seed and arm is kept, so that it does not depend on which worker was faster.
- */
+/** Descriptive data per World (node count, warnings). That of the first seed and arm is kept, so it does not depend on worker timing. */
 import type { Statements } from "./statements.ts";
 import { sealed, unsealed } from "./sums.ts";
 
-/** From which result facts of a world come. */
+/** The result from which the data comes. */
 export interface FactsSource {
   readonly seed: string;
   readonly arm: number;
 }
 
-/** Keeps facts (JSON) of the world that an arm runs in, unless there are some of an earlier seed or arm. */
+/** Saves the data (JSON) for an arm's World, unless an earlier seed or arm has done so. */
 export function keepFacts(store: Statements, facts: string, { seed, arm }: FactsSource): void {
   store
     .statement(`UPDATE worlds SET facts = :facts, facts_seed = :seed, facts_arm = :arm
@@ -20,7 +17,7 @@ export function keepFacts(store: Statements, facts: string, { seed, arm }: Facts
     .run({ facts: sealed(facts), seed, arm });
 }
 
-/** The facts of the first of the plan's worlds of which any are known; `undefined` where there are none. */
+/** Returns the data of the first planned World that has any. */
 export function factsIn(store: Statements): unknown {
   const row = store
     .statement(`SELECT w.facts FROM cell_arms c CROSS JOIN arms a ON a.id = c.arm CROSS JOIN worlds w ON w.id = a.world

@@ -1,8 +1,8 @@
-/** A table in the making, row by row. */
+/** Builds a column-oriented table row by row. */
 import { Column } from "../metrics/column.ts";
 import { TABLES, type Table, type TableName } from "./description.ts";
 
-/** One row of a table; NaN stands for what is undefined. */
+/** One row; NaN stands for undefined. */
 export type Row<Name extends TableName> = {
   readonly [C in keyof (typeof TABLES)[Name]]: (typeof TABLES)[Name][C] extends { readonly type: "text" }
     ? string
@@ -29,7 +29,7 @@ export class TableBuilder<Name extends TableName> {
     }
   }
 
-  /** The rows so far, each column in memory of its own. */
+  /** Returns a copy of the table so far. */
   table(): Table<Name> {
     const columns = this.columns.map(([name, column]) => [
       name,

@@ -1,9 +1,9 @@
-/** Watches one protocol's run for its tables: who did how much, and when. Costs no memory per event. */
+/** Observer that counts a run's activity per node and time interval, in memory independent of the event count. */
 import type { Observer } from "../../../sim/observer.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 
-/** Amounts, each by node or by interval. */
+/** Counters indexed by node or by interval. */
 export class Tally {
   readonly transmissions: Float64Array;
   readonly deliveries: Float64Array;
@@ -26,19 +26,19 @@ export class Tally {
   }
 }
 
-/** How the batteries stand at an interval's end. */
+/** Battery state at the end of an interval. */
 export interface BatterySample {
   readonly endUs: number;
-  /** What battery-powered nodes have drawn since the run began, J. */
+  /** Cumulative energy of battery-powered nodes, J. */
   readonly drawnJ: number;
-  /** Shares of capacity left; NaN where there are no batteries. */
+  /** Share of capacity left; NaN without batteries. */
   readonly leftMean: number;
   readonly leftMin: number;
   readonly aliveNodes: number;
 }
 
 export class RunCollector implements Observer {
-  /** After the warm-up, as the metrics; intervals cover the whole run. */
+  /** Excludes the warm-up, like the metrics; intervals cover the whole run. */
   readonly byNode: Tally;
   readonly byInterval: Tally;
   readonly samples: BatterySample[] = [];
@@ -64,7 +64,7 @@ export class RunCollector implements Observer {
     this.byInterval.addFrames(this.intervalOf(startUs), 1, onAirBytes, airtimeUs);
   }
 
-  /** Copies count where their strobe began. */
+  /** Copies count in the interval in which their strobe began. */
   copiesOnAir(node: number, startUs: number, copies: number, airtimeUs: number): void {
     const bytes = copies * this.lastBytes[node];
     if (this.isMeasured(startUs)) this.byNode.addFrames(node, copies, bytes, airtimeUs);
@@ -76,7 +76,7 @@ export class RunCollector implements Observer {
     this.byInterval.transmissions[this.intervalOf(atUs)]++;
   }
 
-  /** A member of the audience learnt of a message for the first time. */
+  /** Called on a message's first delivery to a subscriber. */
   readonly learnt = (origin: number, atUs: number, publishedUs: number): void => {
     if (this.isMeasured(publishedUs)) this.byNode.deliveries[origin]++;
     this.byInterval.deliveries[this.intervalOf(atUs)]++;
@@ -86,7 +86,7 @@ export class RunCollector implements Observer {
     if (!this.spec.nodes[node].isGateway) this.aliveNodes--;
   }
 
-  /** So many slices of the run are done: where an interval ends with them, the batteries are looked at. */
+  /** Called after each slice; samples the batteries at interval ends. */
   sliceEnds(slice: number, world: World): void {
     if (slice % this.slicesPerInterval === 0) this.sample(world);
   }
@@ -124,7 +124,7 @@ export class RunCollector implements Observer {
   }
 }
 
-/** The share of its capacity that a node's battery has left; NaN on the mains. */
+/** Returns the share of battery capacity left; NaN if mains-powered. */
 export function shareLeft(world: World, node: number): number {
   const { battery } = world.spec.nodes[node];
   if (battery === undefined) return Number.NaN;

@@ -1,24 +1,23 @@
-/** Truth and beliefs of some nodes: enough rows to draw, never all of a long run. */
+/** Time series of ground truth and estimates for selected nodes, downsampled for plotting. */
 import type { NodeSpec } from "../../../sim/world-spec.ts";
 import type { Judgement } from "../beliefs/judgement.ts";
 import { TableBuilder } from "./builder.ts";
 import type { RunTables } from "./description.ts";
 import { thinned } from "./thinning.ts";
 
-/** Nodes shown at most, and how many of these are chosen for the events that they lost. */
+/** Maximum nodes shown, and how many of them are selected by missed events. */
 const NODES_MAX = 12;
 const MOST_MISSED_MAX = 8;
-/** Rows of truth and beliefs together, and events of a node, at most: what a page has room for. */
+/** Page limits: total rows of ground truth and estimates, and events per node. */
 const ROWS_TOTAL_MAX = 15_000;
 const EVENTS_MAX = 4000;
 
-/** One protocol's judgement. */
 export interface Judged {
   readonly protocol: string;
   readonly judgement: Judgement;
 }
 
-/** The courses of chosen nodes, the same nodes for every protocol. */
+/** Builds the tables, with the same nodes for every protocol. */
 export function coursesOf(
   nodes: readonly NodeSpec[],
   judged: readonly Judged[],
@@ -48,9 +47,8 @@ export function coursesOf(
 }
 
 /**
- * Up to twelve of the sensing nodes, in their order: first those of which the protocols together missed most events, then
- * evenly spread ones.
- * @param missed for each protocol, events missed of each node; NaN where undefined
+ * Selects up to twelve sensing nodes: those with most missed events over all protocols, then evenly spaced ones. Returns them ascending.
+ * @param missed missed events per protocol and node; NaN if undefined
  */
 export function chosenNodes(sensing: readonly number[], missed: readonly Float64Array[]): readonly number[] {
   const missedOf = (node: number) => missed.reduce((sum, of) => (Number.isNaN(of[node]) ? sum : sum + of[node]), 0);

@@ -1,17 +1,13 @@
-/**
- * The tables that a run gives beside its metrics, described as data: from here come their types, the columns of the Parquet
- * files, and what the documentation says about them.
- */
+/** Schemas of a run's result tables. Their types, Parquet columns and documentation are derived from these. */
 
-/** What a column holds. */
 export interface ColumnDescription {
   readonly type: "text" | "integer" | "number" | "boolean";
   readonly doc: string;
-  /** Of its numbers: "sensor" is the unit of the scenario's sensor; left out for names, counts and shares. */
+  /** "sensor" is the unit of the scenario's sensor; absent for names, counts and shares. */
   readonly unit?: "s" | "d" | "m" | "B" | "J" | "dBm" | "sensor";
-  /** Whether a row may have none: NaN in memory, null in a file. No other column holds a NaN. */
+  /** Nullable: NaN in memory, null in a file. Other columns never hold NaN. */
   readonly isOptional?: true;
-  /** Folders of earlier versions may lack the column: all of it is then undefined. */
+  /** Folders of earlier versions may lack the column; it then reads as undefined. */
   readonly isLater?: true;
 }
 

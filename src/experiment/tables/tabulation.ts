@@ -1,4 +1,4 @@
-/** The tables of a run in the making: protocol by protocol, from a world that has run and what watched it. */
+/** Builds a run's result tables, one protocol at a time. */
 import { sayingOf } from "../../../sim/base/symbols.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { World } from "../../../sim/world.ts";
@@ -16,18 +16,17 @@ import { RunCollector, shareLeft } from "./collector.ts";
 import { coursesOf, type Judged } from "./courses.ts";
 import type { RunTables, Table } from "./description.ts";
 
-/** Looks at batteries in a protocol's run at most: larger networks have fewer, wider intervals. */
+/** Per protocol; larger networks get fewer, wider intervals. */
 const LOOKS_MAX = 1_000_000;
-/** Intervals that even the largest network has. */
+/** Lower bound, even for the largest networks. */
 const INTERVALS_MIN = 20;
-/** Points of a latency curve in the first and last half per cent: tails are where protocols differ. */
+/** Extra points in the outer 0.5 % of the latency curve, where protocols differ most. */
 const TAIL_SHARES = [0.001, 0.999, 0.9999];
 const CURVE_STEPS = 200;
 const LATENCY_SHARES = [...Array.from({ length: CURVE_STEPS + 1 }, (_, i) => i / CURVE_STEPS), ...TAIL_SHARES].sort(
   (a, b) => a - b,
 );
 
-/** What was seen of a protocol's run. */
 interface Seen {
   readonly record: RunRecord;
   readonly seen: RunCollector;
@@ -37,7 +36,6 @@ interface Seen {
 
 export class Tabulation {
   private readonly built: Built;
-  /** Slices of a run that make up one interval. */
   private readonly slicesPerInterval: number;
   private readonly intervals: number;
   private readonly nodes = new TableBuilder("nodes");
@@ -46,23 +44,26 @@ export class Tabulation {
   private readonly losses = new TableBuilder("losses");
   private readonly coherence = new TableBuilder("coherence");
   private readonly phases = new TableBuilder("phases");
-  /** Kept to the end: which nodes are shown depends on what every protocol missed. */
+  /** Kept to the end, since the plotted nodes depend on all protocols' misses. */
   private readonly judged: Judged[] = [];
   private links: Table<"links"> | undefined;
 
-  /** @param slices in which each protocol is run */
+  /** @param slices number of slices per protocol run */
   constructor(built: Built, slices: number) {
     this.built = built;
     this.intervals = intervalsFor(built.world.nodes.length, slices);
     this.slicesPerInterval = slices / this.intervals;
   }
 
-  /** What is to watch a protocol's run. */
+  /** Creates the observer for one protocol's run. */
   watch(): RunCollector {
     return new RunCollector(this.built.world, this.intervals, this.slicesPerInterval);
   }
 
-  /** A protocol's run is over. @param judgement `undefined` where there is no truth to judge by */
+  /**
+   * Adds a finished run.
+   * @param judgement `undefined` without ground truth
+   */
   add(protocol: string, world: World, { record, seen, judgement, coherence }: Seen): void {
     this.links ??= linksOf(world);
     if (judgement !== undefined) this.judged.push({ protocol, judgement });
@@ -73,7 +74,7 @@ export class Tabulation {
     for (const [cause, frames] of record.traffic.losses) this.losses.push({ protocol, cause, frames });
   }
 
-  /** The tables of the protocols so far. */
+  /** Returns the tables for the protocols added so far. */
   tables(): RunTables {
     return {
       nodes: this.nodes.table(),
@@ -155,7 +156,7 @@ export class Tabulation {
     });
   }
 
-  /** Quantiles by the nearest rank, as in the metrics; no rows where nothing was delivered. */
+  /** Nearest-rank quantiles, as in the metrics; no rows without deliveries. */
   private addLatencies(protocol: string, latencyS: Float64Array): void {
     if (latencyS.length === 0) return;
     const sorted = Float64Array.from(latencyS).sort();
@@ -166,7 +167,7 @@ export class Tabulation {
   }
 }
 
-/** The most intervals that divide the slices evenly and keep looking at batteries cheap. */
+/** Returns the largest interval count that divides the slices evenly within the battery sampling budget. */
 export function intervalsFor(nodes: number, slices: number): number {
   let intervals = slices;
   for (let merged = 1; merged <= slices / INTERVALS_MIN; merged++) {
@@ -210,12 +211,12 @@ function hopsToGateway(world: World): Float64Array {
   return hops;
 }
 
-/** Rows at most. Own choice: more than anybody reads. */
+/** Our choice: more than anybody reads. */
 const ROWS_MAX = 10_000;
 
 /**
- * Events that texts, or several quantities, reported, with their words, and what each protocol's audience heard of them. Node by
- * node, as many whole nodes as there is room for. Empty where samples are readings.
+ * Lists the events of text or multi-quantity sensors and their detection per protocol, for as many whole nodes as fit. Empty for scalar
+ * readings.
  */
 function heardOf(nodes: readonly NodeSpec[], judged: readonly Judged[]): Table<"heard"> {
   const heard = new TableBuilder("heard");
@@ -244,10 +245,10 @@ function valueAt(sensor: NonNullable<NodeSpec["sensor"]>, ordinal: number): numb
   return value[0];
 }
 
-/** Networks of more links than this list only those that the routing tree uses: a map of more shows nothing. */
+/** Larger networks list only routing-tree links, since a denser map is unreadable. */
 export const EVERY_LINK_MAX = 50_000;
 
-/** The links of a world, sender by sender. */
+/** Ordered by sender. */
 function linksOf(world: World): Table<"links"> {
   const { medium } = world;
   const { nodes } = world.spec;

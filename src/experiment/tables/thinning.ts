@@ -1,25 +1,24 @@
-/** What a node measured and what was believed of it, in fewer rows: so that a drawing shows nobody sooner or later than he was. */
+/** Downsampling of a node's ground truth and estimates that preserves the apparent delays. */
 import type { BeliefRow, CourseRow } from "../beliefs/judgement.ts";
 import { firstWhere } from "../statistics/bisect.ts";
 
-/** Rows kept of each interval of the truth: its first, its least, its largest and its last (Jugel et al., "M4", VLDB 2014). */
+/** M4: first, minimum, maximum and last row of each interval (Jugel et al., "M4", VLDB 2014). */
 const ROWS_PER_INTERVAL = 4;
-/** How often what beliefs rest on is looked for: beliefs at that time rest, in turn, on older values, though rarely. */
+/** Rounds of adding the samples behind kept estimates; these may in turn need older ones. */
 const ROUNDS = 3;
-/** How much less is tried where lines are still too long together. */
+/** Applied to the row budget while the result is too long. */
 const LESS = 0.75;
 
-/** The truth of one node, and for each protocol what was believed of it; rows in time order. */
+/** One node's ground truth and each protocol's estimates, in time order. */
 export interface Lines {
   readonly truth: readonly CourseRow[];
   readonly beliefs: readonly (readonly BeliefRow[])[];
 }
 
 /**
- * All rows where they are few enough. Else some values of the truth; for each of them, and each protocol, what was believed
- * when the next one came; and whatever these beliefs rest on. So no belief changes before the truth that it rests on does,
- * and hardly any seems late only because it was left out; none of who sends every sample.
- * @param most rows together; somewhat more where that is less than a few a line
+ * Downsamples if there are too many rows. Keeps selected ground-truth rows, each protocol's estimate just before the following row, and the
+ * samples behind those estimates. So no estimate precedes its sample, and few appear late through omission (none if every sample is sent).
+ * @param most total row budget; may be exceeded if it is only a few rows per series
  */
 export function thinned(lines: Lines, most: number): Lines {
   const { truth, beliefs } = lines;
@@ -36,7 +35,6 @@ export function thinned(lines: Lines, most: number): Lines {
   }
 }
 
-/** Values of the truth by which their intervals are known. */
 function peaks(truth: readonly CourseRow[], intervals: number): Set<number> {
   const kept = new Set<number>();
   const startS = truth.at(0)?.atS ?? 0;
@@ -53,7 +51,7 @@ function peaks(truth: readonly CourseRow[], intervals: number): Set<number> {
       interval = own;
       [first, least, largest] = [row, row, row];
     }
-    // What is absent counts as an extreme.
+    // NaN counts as an extreme.
     if (!(value >= truth[least].value)) least = row;
     if (!(value <= truth[largest].value)) largest = row;
   });
@@ -61,14 +59,14 @@ function peaks(truth: readonly CourseRow[], intervals: number): Set<number> {
   return kept;
 }
 
-/** The beliefs that belong to values of the truth, and the values that these rest on, together. */
+/** Adds the estimates for the kept ground-truth rows, and the samples behind them. */
 function closed({ truth, beliefs }: Lines, measured: Set<number>) {
   const times = truth.map(({ atS }) => atS);
   const believedTimes = beliefs.map((line) => line.map(({ atS }) => atS));
   const believed = beliefs.map(() => new Set<number>());
   let fresh: readonly number[] = [...measured];
   for (let round = 0; round <= ROUNDS && fresh.length > 0; round++) {
-    const isLast = round === ROUNDS; // what rests on something else yet is left out
+    const isLast = round === ROUNDS; // the last round omits estimates whose sample is not kept
     const sources = new Set<number>();
     beliefs.forEach((line, p) => {
       for (const row of fresh) {
@@ -85,12 +83,12 @@ function closed({ truth, beliefs }: Lines, measured: Set<number>) {
   return { measured, believed };
 }
 
-/** The place of the last of rising times before one; −1 where there is none. */
+/** Index of the last ascending time before `atS`, or −1. */
 function lastBefore(times: readonly number[], atS: number): number {
   return firstWhere(-1, times.length, (at) => times[at] >= atS) - 1;
 }
 
-/** The place of the last of rising times not after one; −1 where there is none. */
+/** Index of the last ascending time at or before `atS`, or −1. */
 function lastNotAfter(times: readonly number[], atS: number): number {
   return firstWhere(-1, times.length, (at) => times[at] > atS) - 1;
 }

@@ -1,15 +1,15 @@
-/** Follows the causes of a row in a trace. */
+/** Queries on a stored trace: cause chains, and the rows of a node or message. */
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import type { StoredTrace } from "./read-trace.ts";
 
-/** The rows from one back to the first cause, that one first. */
+/** Returns the rows from the root cause to this row. */
 export function chainTo(trace: StoredTrace, row: number): readonly number[] {
   const chain: number[] = [];
   for (let at = row; at >= 0; at = trace.cause[at]) chain.push(at);
   return chain.reverse();
 }
 
-/** The last row about a node at or before a time, µs; `undefined` where there is none. */
+/** Returns a node's last row at or before `atUs`, if any. */
 export function lastRowOf(trace: StoredTrace, node: string, atUs: number): number | undefined {
   for (let row = trace.length - 1; row >= 0; row--) {
     if (trace.node[row] === node && trace.timeUs[row] <= atUs) return row;
@@ -17,15 +17,14 @@ export function lastRowOf(trace: StoredTrace, node: string, atUs: number): numbe
   return undefined;
 }
 
-/** What a trace knows of a message. */
 export interface MessageRows {
-  /** Where it set out; `undefined` where the trace ends before. */
+  /** Publication row; `undefined` if the trace ends earlier. */
   readonly published: number | undefined;
-  /** First deliveries, one for each node, in their order. */
+  /** First delivery at each node, in order. */
   readonly delivered: readonly number[];
 }
 
-/** The rows about a message. */
+/** Finds a message's publication and deliveries. */
 export function rowsOfMessage(trace: StoredTrace, origin: string, timestampMs: number): MessageRows {
   let published: number | undefined;
   const delivered = new Map<string, number>();

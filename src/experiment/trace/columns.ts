@@ -1,16 +1,12 @@
-/**
- * The columns of a trace file, described as data, and what the two integers of a row mean: from here come the types in the
- * file, and what the documentation says.
- */
+/** Schema of a trace file, from which its Parquet types and documentation are derived. */
 import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 
-/** What a column of a trace holds. */
 export interface TraceColumn {
   readonly type: "text" | "int32" | "int64";
   readonly doc: string;
   readonly unit?: "us" | "ms";
-  /** Whether a row may have none. */
+  /** Nullable. */
   readonly isOptional?: true;
 }
 
@@ -43,7 +39,7 @@ export const TRACE_COLUMNS = {
 
 export type TraceColumnName = keyof typeof TRACE_COLUMNS;
 
-/** What `a` and `b` mean, by kind; of kinds of event what their handlers are given; elsewhere 0. */
+/** Meaning of `a` and `b` by kind. For events they are the handler's arguments; otherwise 0. */
 export const TRACE_DETAILS: { readonly [kind: string]: { readonly a: string; readonly b?: string } } = {
   [FRAME_KINDS.queued]: { a: "bytes handed to the link layer" },
   [FRAME_KINDS.onAir]: { a: "bytes on air", b: "airtime, µs" },

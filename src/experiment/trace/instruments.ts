@@ -1,34 +1,32 @@
-/** Tracing and profiling of a run. Neither changes it. */
+/** Tracing and profiling of a run. Neither affects its results. */
 import { Trace } from "../../../sim/trace/trace.ts";
 import type { World } from "../../../sim/world.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { checkInstant } from "../checkpoint/forked.ts";
 import { type ProtocolProfile, profileOf } from "./profile.ts";
 
-/** What is wanted of a trace. */
 export interface TraceOptions {
-  /** Rows that it keeps at most. */
+  /** Maximum number of rows. */
   readonly rows: number;
-  /** µs of the run from which on it keeps any; left out: from the begin on. */
+  /** Simulation time at which tracing starts, µs; default 0. */
   readonly fromUs?: number | undefined;
-  /** Makes a file of it as soon as its protocol has run: traces are too large to lie about. */
+  /** Serialises a trace right after its protocol's run, to free the memory. */
   readonly write: (trace: Trace, names: readonly string[]) => Uint8Array<ArrayBuffer>;
 }
 
-/** Which instruments are wanted. */
 export interface InstrumentOptions {
-  /** How much of each protocol's run a trace keeps, and what becomes of it; left out: there is none. */
+  /** Enables tracing. */
   readonly trace?: TraceOptions | undefined;
-  /** A real clock, ns, by which a profile is made; left out: there is none. */
+  /** Wall clock, ns; enables profiling. */
   readonly clockNs?: (() => number) | undefined;
 }
 
-/** A protocol's trace, written. */
+/** A protocol's serialised trace. */
 export interface TraceFile {
   readonly protocol: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
   readonly rows: number;
-  /** When the first thing happened that is not in it, µs. */
+  /** Time of the first event that did not fit, µs. */
   readonly stoppedUs: number | undefined;
 }
 
@@ -43,7 +41,10 @@ export class Instruments {
     this.options = options;
   }
 
-  /** A protocol's world is about to be built: what it is to be built from. @throws SetupError where its trace would begin after its end */
+  /**
+   * Returns the World spec with the instruments attached.
+   * @throws SetupError if the trace would start after the run's end
+   */
   begin(spec: WorldSpec): WorldSpec {
     const { trace, clockNs } = this.options;
     if (trace?.fromUs !== undefined) checkInstant(trace.fromUs, spec.durationUs);
@@ -56,7 +57,7 @@ export class Instruments {
     };
   }
 
-  /** Its run is over. */
+  /** Collects the trace and profile of a finished run. */
   end(protocol: string, world: World): void {
     const { clockNs, trace: wanted } = this.options;
     const profile = clockNs && profileOf(protocol, world, clockNs() - this.startNs);

@@ -1,11 +1,9 @@
-/** Traces of stored results. */
 import { join } from "node:path";
 import { tracedProtocol, traceFile } from "../store/layout.ts";
 import { checkedFile, readManifest } from "../store/open-results.ts";
 import { StoreError } from "../store/store-error.ts";
 import { type StoredTrace, traceFrom } from "./read-trace.ts";
 
-/** A trace and whose it is. */
 export interface OpenedTrace {
   readonly protocol: string;
   readonly trace: StoredTrace;
@@ -13,8 +11,8 @@ export interface OpenedTrace {
 
 /**
  * Reads a protocol's trace from a result folder.
- * @param protocol left out: the only one that there is
- * @throws {StoreError} where there is none, several to choose from, or a file that is not as it was written
+ * @param protocol may be omitted if there is only one trace
+ * @throws {StoreError} if the trace is missing, ambiguous or modified
  */
 export async function openTrace(folder: string, protocol: string | undefined): Promise<OpenedTrace> {
   const manifest = readManifest(folder);

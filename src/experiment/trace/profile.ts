@@ -1,9 +1,8 @@
-/** Where the time of a protocol's run went, real and simulated. Real time is no part of any result. */
+/** Profile of a run's wall-clock and simulated time. Wall-clock time is never part of a result. */
 import { STATE } from "../../../sim/energy/ledger.ts";
 import { type KindProfile, ProfilingKernel } from "../../../sim/kernel/profiling-kernel.ts";
 import type { World } from "../../../sim/world.ts";
 
-/** States of which the share of the nodes' time is told. */
 const TOLD = {
   transmit: STATE.transmit,
   listen: STATE.listen,
@@ -13,17 +12,17 @@ const TOLD = {
 
 export interface ProtocolProfile {
   readonly protocol: string;
-  /** Real time from the building of its world to the end of its run, ns. */
+  /** Wall-clock time, including building the World, ns. */
   readonly wallNs: number;
   /** Simulated time, µs. */
   readonly simulatedUs: number;
-  /** Kinds of event, those that took most real time first. */
+  /** Event kinds, by descending wall-clock time. */
   readonly kinds: readonly KindProfile[];
-  /** Share of the time that battery-powered nodes were alive; `sampling` is sleep with channel checks in it. */
+  /** Shares of battery-powered nodes' uptime; `sampling` is sleep with channel checks. */
   readonly shares: { readonly [state in keyof typeof TOLD | "radioOff"]: number };
 }
 
-/** What a world that has run tells; `undefined` where its kernel has kept no times. */
+/** Returns a finished run's profile; `undefined` without a profiling kernel. */
 export function profileOf(protocol: string, world: World, wallNs: number): ProtocolProfile | undefined {
   const { kernel } = world;
   if (!(kernel instanceof ProfilingKernel)) return undefined;
@@ -31,7 +30,7 @@ export function profileOf(protocol: string, world: World, wallNs: number): Proto
   return { protocol, wallNs, simulatedUs: kernel.nowUs, kinds: kernel.profile(), shares };
 }
 
-/** Gateways listen all the time, and would hide what the others do. */
+/** Excludes gateways, which always listen. */
 function sharesOf({ kernel, ledger, processors, spec }: World): ProtocolProfile["shares"] {
   const us = { transmit: 0, listen: 0, sampling: 0, cpu: 0 };
   let aliveUs = 0;

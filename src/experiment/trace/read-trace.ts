@@ -1,14 +1,13 @@
-/** A trace from its file. */
+/** Reads traces from Parquet files and result folders. */
 import { type DecodedArray, type FileMetaData, parquetMetadata, parquetRead } from "hyparquet";
 import { described } from "../store/read-table.ts";
 import { StoreError } from "../store/store-error.ts";
 import { TRACE_COLUMNS, type TraceColumnName } from "./columns.ts";
 import { TRACE_SCHEMA } from "./write-trace.ts";
 
-/** More rows than a trace may have. */
 const ROWS_MAX = 2147483647;
 
-/** A trace as it lies in its file, column by column; texts and time stamps that are undefined are null. */
+/** A trace by columns; undefined texts are null, undefined timestamps NaN. */
 export interface StoredTrace {
   readonly length: number;
   readonly timeUs: Float64Array;
@@ -24,9 +23,9 @@ export interface StoredTrace {
 }
 
 /**
- * Reads a trace.
- * @param file what errors call it
- * @throws {StoreError} where the bytes are no trace, or one in which a cause is not an earlier row
+ * Parses a trace.
+ * @param file name for error messages
+ * @throws {StoreError} if it is no trace, or a cause is not an earlier row
  */
 export async function traceFrom(bytes: Uint8Array<ArrayBuffer>, file: string): Promise<StoredTrace> {
   const buffer = bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.byteLength);
@@ -52,7 +51,7 @@ function checkSchema({ schema, num_rows }: FileMetaData, file: string): void {
 async function columnsFrom(file: ArrayBuffer, metadata: FileMetaData, path: string): Promise<StoredTrace> {
   const names = Object.keys(TRACE_COLUMNS) as TraceColumnName[];
   const length = Number(metadata.num_rows);
-  // What the parts really hold decides how much memory is taken, not what the file says of itself.
+  // Allocate by actual chunk content, not by the declared row count.
   const pieces = new Map<string, { at: number; data: DecodedArray }[]>(names.map((name) => [name, []]));
   await parquetRead({
     file,
@@ -90,7 +89,7 @@ async function columnsFrom(file: ArrayBuffer, metadata: FileMetaData, path: stri
   };
 }
 
-/** Whoever follows causes backwards must come to an end. */
+/** Guarantees that following causes backwards terminates. */
 function checkCauses(cause: Float64Array, file: string): void {
   cause.forEach((before, row) => {
     if (!(before >= -1 && before < row && Number.isInteger(before))) {

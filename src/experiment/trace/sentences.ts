@@ -1,4 +1,4 @@
-/** Rows of a trace in plain words. */
+/** Formats trace rows as sentences. */
 
 import { quotedText } from "../../../sim/base/texts.ts";
 import { US_PER_S } from "../../../sim/base/units.ts";
@@ -7,7 +7,7 @@ import { FRAME_KINDS } from "../../../sim/trace/frame-trace.ts";
 import { NODE_KINDS } from "../../../sim/trace/message-trace.ts";
 import type { StoredTrace } from "./read-trace.ts";
 
-/** What a node's sample says, where that is more than a reading. */
+/** Returns the text of a non-numeric sample. */
 type SaidSample = (node: string, ordinal: number) => string;
 
 /** One row: "12.345678 s  node-7: hears a frame of node-5". */
@@ -17,7 +17,7 @@ export function sentenceOf(trace: StoredTrace, row: number, said?: SaidSample): 
   return `${(trace.timeUs[row] / US_PER_S).toFixed(6)} s  ${trace.node[row]}: ${wordsOf(trace, row)}${words}`;
 }
 
-/** A message as people write it: "node-7:1767225612000". */
+/** A message's id: "node-7:1767225612000". */
 export function messageName(origin: string, timestampMs: number): string {
   return `${origin}:${timestampMs}`;
 }

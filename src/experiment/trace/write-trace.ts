@@ -1,27 +1,29 @@
-/** A trace as a Parquet file: the same bytes for the same trace. */
+/** Writes a trace as a Parquet file, deterministically. */
 import { ByteWriter, type ColumnSource, ParquetWriter } from "hyparquet-writer";
 import { NOBODY, type Trace } from "../../../sim/trace/trace.ts";
 import { COLUMNS_KEY, schemaFrom } from "../store/write-table.ts";
 import { VERSION } from "../version.ts";
 import { TRACE_COLUMNS, TRACE_DETAILS, type TraceColumnName } from "./columns.ts";
 
-/** Where a file says how often each kind happened, rows beyond its end included, and where it ends. */
+/** Metadata key for the trace's end and the count per kind, including events beyond that end. */
 export const KINDS_KEY = "resonance-sim.kinds";
 
-/** Rows of a row group: what is being written is in memory twice, the rest is not. */
+/** Only the row group being written is in memory twice. */
 const PIECE_ROWS = 100_000;
 
-/** Of columns that go up steadily; the writer chooses for the others. */
+/** For increasing columns; the writer chooses for the others. */
 const ENCODINGS: { readonly [column: string]: ColumnSource["encoding"] } = {
   row: "DELTA_BINARY_PACKED",
   timeUs: "DELTA_BINARY_PACKED",
   cause: "DELTA_BINARY_PACKED",
 };
 
-/** The Parquet schema of a trace. */
 export const TRACE_SCHEMA = schemaFrom("trace", TRACE_COLUMNS);
 
-/** The file of a trace, made piece by piece. @param names of the nodes, by their numbers */
+/**
+ * Encodes a trace, one row group at a time.
+ * @param names node names by index
+ */
 export function parquetOfTrace(trace: Trace, names: readonly string[]): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter();
   const file = new ParquetWriter({
@@ -45,7 +47,6 @@ export function parquetOfTrace(trace: Trace, names: readonly string[]): Uint8Arr
 
 type Columns = { readonly [C in TraceColumnName]: ColumnSource["data"] };
 
-/** Some rows, column by column, as the writer takes them. */
 function columnsOf(
   trace: Trace,
   from: number,

@@ -1,4 +1,4 @@
-/** The answer of a run or a sweep: the comparison table, its conclusion, and what a reader must know beside them. */
+/** Builds the answer of a run or sweep: comparison table, conclusion, caveats and warnings. */
 import type { Answer, Section } from "../../../reports/answer/answer.ts";
 import { expectationLines } from "../../../reports/expectations.ts";
 import { warningsOf } from "../../../reports/notes.ts";
@@ -57,10 +57,10 @@ export function studyFacts({ seeds, nodes, radio, durationS, warmupS, axes }: St
   ];
 }
 
-/** So many alarms of a log are named. */
+/** Most logged alarms listed. */
 const ALARMS_MAX = 6;
 
-/** The answer that any study has, whether it is a run's or a sweep's. */
+/** The part of the answer that runs and sweeps share. */
 export function comparisonAnswer(study: Study, comparison: StudyComparison = compareStudy(study)): Answer {
   const findings: Findings = { study, comparison, names: new ArmNames(study) };
   const { groups, method, metrics } = comparison;
@@ -100,7 +100,7 @@ export function section(id: string, title: string, lines: readonly string[], isD
   return lines.length === 0 ? [] : [{ id, title, lines, ...(isDetail && { isDetail }) }];
 }
 
-/** Where the channel is congested on average; a run has this warning in its result. */
+/** Warns if the channel is congested on average; a single run has this warning in its result. */
 export function congestionWarnings(study: Study): readonly string[] {
   const full = study.arms.filter((arm) => (estimateOf(arm, "channelLoad.max", "none")?.mean ?? 0) > CONGESTED);
   if (full.length === 0) return [];
@@ -130,7 +130,7 @@ export function runAnswer(result: RunResult): Answer {
 
 const ONE_OF = { relays: "a relay", leaves: "a leaf" } as const;
 
-/** Whose battery decides the lifetime, where nodes differ. */
+/** Names the node whose battery empties first, if nodes differ. */
 function firstBatteries({ protocols }: RunResult): readonly string[] {
   const known = Object.entries(protocols).flatMap(([name, { firstBattery }]) =>
     firstBattery === undefined
@@ -143,7 +143,7 @@ function firstBatteries({ protocols }: RunResult): readonly string[] {
   });
 }
 
-/** From this share of the energy on, sensors and other parts are worth a sentence. Own choice. */
+/** Sensors and other parts are mentioned from this share of the energy on. Our choice. */
 const LARGE_PARTS = 0.2;
 
 function largeParts({ protocols }: RunResult): readonly string[] {
@@ -179,7 +179,7 @@ function dominantStates({ protocols }: RunResult): readonly string[] {
   });
 }
 
-/** What the table's empty or flattering cells do not show. */
+/** Explains empty or misleadingly good cells of the table. */
 function caveatsOf(result: RunResult): readonly string[] {
   const kind = kindOf(studyOfRun(result));
   if (kind === "tokenTime") return [];

@@ -20,7 +20,7 @@ const WORDS: { readonly [metric: string]: QuantityWords } = {
   tokensPerS: QUANTITIES.tokenTime,
 };
 
-/** The sentences; one that says so where nothing has a result. */
+/** Returns the sentences, or a notice if there are no results yet. */
 export function conclusionOf(findings: Findings): readonly string[] {
   const { groups } = findings.comparison;
   if (groups.length === 0) return ["No simulation has a result yet."];
@@ -139,10 +139,10 @@ function causesSentence(findings: Findings): string | undefined {
   return `${groups.length === 1 ? "Of this" : "In the geometric mean"}, ${factors.slice(0, -1).join(", ")}${factors.length > 1 ? ", and " : ""}${factors.at(-1)}.`;
 }
 
-/** So many equals are named. */
+/** Most tied protocols listed by name. */
 const NAMED_MAX = 4;
 
-/** The best of all that meet the target, by their means; left out where the first sentence has said it. */
+/** The best arm by mean among those that meet the target; omitted if the first sentence covers it. */
 function bestSentence(findings: Findings): string | undefined {
   const { names, comparison } = findings;
   const { groups, primary } = comparison;

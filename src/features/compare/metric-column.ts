@@ -9,7 +9,7 @@ import type { Estimate } from "../../study/estimate.ts";
 import { isShare, MISSED_ALARMS } from "../../study/quantity.ts";
 import { DAYS_A_YEAR } from "../../verdict/need.ts";
 
-/** Of metrics without one here, the title is the path. */
+/** Other metrics use their path as the title. */
 const TITLES: ReadonlyMap<string, string> = new Map([
   ["transmissions", "messages"],
   ["bytesOnAir", "bytes"],

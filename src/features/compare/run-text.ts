@@ -1,4 +1,4 @@
-/** A run's result as text: the comparison first, and in the long forms every metric below it. */
+/** A run's result as terminal text, Markdown or structured data. The long forms list every metric below the comparison. */
 import { answerMarkdown } from "../../../reports/answer/markdown.ts";
 import { answerText } from "../../../reports/answer/terminal.ts";
 import { metricsMarkdown } from "../../../reports/markdown.ts";

@@ -1,4 +1,3 @@
-/** The result of a run for programs, with the sentences of its answer. */
 import { isAlike } from "../../../reports/protocols/gauge.ts";
 import { runAnswerOf } from "../../../reports/verdict/run.ts";
 import { savingsOf } from "../../../reports/verdict/savings.ts";
@@ -16,11 +15,11 @@ export interface Verdict {
   readonly best: string | undefined;
   /** The conclusion, in at most three sentences. */
   readonly headline: string;
-  /** What explains it, each a sentence. */
+  /** Sentences that explain the result. */
   readonly reasons: readonly string[];
-  /** How far it holds. */
+  /** The statistical method and its limits. */
   readonly confidence: string;
-  /** What limits it, each a sentence. */
+  /** Sentences that qualify the result. */
   readonly caveats: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** The answer of a sweep: its comparison, and below it what else was asked for. */
+/** Builds the answer of a sweep: the comparison, followed by any other requested analyses. */
 import type { Answer } from "../../../reports/answer/answer.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
 import { worded } from "../../../reports/verdict/worded.ts";
@@ -79,7 +79,7 @@ export function firstLook(study: Study): string | undefined {
   return `First look: ${comparisonAnswer({ ...study, arms }).headline[0]}`;
 }
 
-/** The same for the page, which has sections of its own for sensitivity, expectations and assumptions. */
+/** The answer without sensitivity, expectations and assumptions, for which the page has its own sections. */
 export function pageAnswer(answer: Answer): Answer {
   return {
     ...answer,

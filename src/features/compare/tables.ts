@@ -13,7 +13,7 @@ import { DELIVERED_MIN, MISSED_MAX, MISSED_MORE_MAX } from "../../verdict/servic
 import { simulatedOf } from "../../verdict/spread.ts";
 import { cellOf, columnFor, type MetricColumn } from "./metric-column.ts";
 
-/** What tables and conclusions are made from. */
+/** The input of the tables and the conclusion. */
 export interface Findings {
   readonly study: Study;
   readonly comparison: StudyComparison;
@@ -73,7 +73,7 @@ export function comparisonTable({ study, comparison, names }: Findings): Table {
   };
 }
 
-/** All batteries end together at their shelf life, so the first one ended there if half of them did no later. */
+/** All batteries reach their shelf life together, so the first death was there if it equals the median. */
 function endsAtShelfLife({ lifeDays }: Measures): boolean {
   return lifeDays?.atShelfLife === true && lifeDays.firstDead === lifeDays.median;
 }
@@ -118,7 +118,7 @@ function metricTable(
   return columns.length === 0 ? [] : [{ ...head, columns: plain(columns.map(({ column }) => column)), groups }];
 }
 
-/** Encoding matters from this share of the energy or of the latency on, and from this time on. Own choices. */
+/** Encoding counts as costly from this share of the energy or latency, and from this duration. Our choices. */
 const LARGE_SHARE = 0.1;
 const LONG_S = 0.001;
 

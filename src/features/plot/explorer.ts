@@ -22,7 +22,7 @@ import { layoutOf } from "./layout.ts";
 import { figureNote, figurePlaces, LINES_MAX, metricTitle, only, pathsOf, plotOf } from "./plot.ts";
 import type { RunCommands } from "./runs.ts";
 
-/** Own choices, which keep the explorer's part of a page near 1 MB at most. */
+/** Limits that keep the explorer's data to about 1 MB. Our choices. */
 const MAX = { estimates: 20_000, seedValues: 30_000, places: 12_000, views: 24 };
 
 const QUANTILES = [
@@ -32,10 +32,10 @@ const QUANTILES = [
   ["latencyS.max", 100],
 ] as const;
 
-/** Every run has it, so its series has every point. */
+/** A metric that every run has, so its series has every point. */
 const ANY_METRIC = "transmissions";
 
-/** `undefined` where the study has no results. */
+/** Builds the explorer's data; `undefined` if the study has no results. */
 export function explorerOf(study: Study, { cells, quoted }: RunCommands): Explorer | undefined {
   const { arms, seeds } = study;
   const isMeasured = (path: string) => arms.some((arm) => valuesOf(arm, path).some(Number.isFinite));
@@ -163,7 +163,7 @@ class Views {
     this.#arms = new Map(study.arms.map((arm, i) => [this.#key({ ...arm, read: parametersOf(arm) }), i]));
   }
 
-  /** The path where several protocols have a parameter of the same name. */
+  /** An axis title; the path if several protocols have a parameter of the same name. */
   title(axis: SweptAxis): string {
     const { title } = this.words.axis(axis);
     return this.#study.axes.some((one) => one !== axis && this.words.axis(one).title === title) ? axis.paths[0] : title;
@@ -214,7 +214,7 @@ class Views {
     return { ...layout, kind: "heat", by: x.paths[0], variant: this.title(y), spec };
   }
 
-  /** @param quantiles `undefined` is returned unless all are there */
+  /** The latency CDF; `undefined` unless all quantiles are present. */
   cdf(quantiles: readonly ExplorerMetric[]): ExplorerView | undefined {
     if (quantiles.length < QUANTILES.length) return undefined;
     const layout = this.#byProtocol(this.#study.axes, () => "");

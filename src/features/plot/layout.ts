@@ -1,4 +1,4 @@
-/** Which swept parameter goes on the x axis, which into panels, and which tells lines apart. */
+/** Assigns swept parameters to the x axis, panels and lines of a plot. */
 import { METRIC_COLUMNS, metricColumn } from "../../experiment/metrics/columns.ts";
 import type { SweptAxis, Written } from "../../experiment/sweep/study.ts";
 import { didYouMean } from "../../scenario/fault.ts";
@@ -25,7 +25,10 @@ export interface Layout {
   readonly lines: readonly SweptAxis[];
 }
 
-/** @throws {PlotError} where the metric is unknown, or a parameter is not swept */
+/**
+ * Chooses the layout for a request.
+ * @throws {PlotError} if the metric is unknown, or a parameter is not swept
+ */
 export function layoutOf(axes: readonly SweptAxis[], { metric, by, facets }: PlotRequest): Layout {
   checkMetric(metric);
   const chosen = [...new Set(facets.map((path) => axisWith(axes, "--facet", path)))];

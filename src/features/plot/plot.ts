@@ -87,7 +87,7 @@ export function metricTitle({ metric, title, unit }: MetricColumn): string {
   return columnTitle({ title: prefix + title, unit });
 }
 
-/** What a reader must know of the results behind the plot. */
+/** Warnings about incomplete or failed results behind the plot. */
 export function plotWarnings({ study, points }: Plot): readonly string[] {
   const counts = points.flatMap(({ estimate }) => estimate?.n ?? []);
   const fewest = counts.reduce((least, n) => Math.min(least, n), study.seeds.length);
@@ -159,7 +159,7 @@ export function plotCsv({ study, series: { metric, method, points } }: Plot): Cs
   };
 }
 
-/** More do not fit on a page. Own choice. */
+/** More do not fit on a page. Our choice. */
 const PANELS_MAX = 24;
 export const LINES_MAX = 24;
 

@@ -1,4 +1,4 @@
-/** From results to the commands that repeat their runs. */
+/** Finds outlier runs, and builds the commands that repeat them. */
 import type { NextCommand } from "../../../reports/answer/answer.ts";
 import { significant } from "../../../reports/answer/cells.ts";
 import { medianOf } from "../../experiment/statistics/averages.ts";
@@ -15,7 +15,7 @@ export interface RunCommands {
   readonly quoted: (word: string) => string;
 }
 
-/** Where seeds agree closely, a large z-score is still a small difference. Own choice. */
+/** Least relative deviation of an outlier: if seeds agree closely, a large z-score is still a small difference. Our choice. */
 const DEVIATION_MIN = 0.1;
 const OUTLIERS_MAX = 10;
 

@@ -1,4 +1,4 @@
-/** Changes of clocks that a log of local times went through without saying so. */
+/** Detects daylight-saving changes in a log of local times without zones. */
 
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 import type { Rows } from "../recording/rows.ts";
@@ -7,16 +7,16 @@ import { offsetText } from "./time-zone.ts";
 
 const HOUR_US = 3600e6;
 
-/** Where a clock went forward or back, as it showed before. */
+/** A clock change, at the local time shown before it. */
 interface Change {
   readonly localUs: number;
   readonly byUs: number;
 }
 
 /**
- * The offsets of a log whose local times repeat the hour of an autumn night, the first taken for UTC; `undefined` where
- * they repeat none. Clocks change in the night to a Sunday (Directive 2000/84/EC; US Energy Policy Act of 2005).
- * @param periodUs the usual step between rows of a node
+ * Infers UTC offsets (the first taken as 0) if the log repeats an hour in autumn; otherwise `undefined`. Clocks change early on a Sunday
+ * (Directive 2000/84/EC; US Energy Policy Act of 2005).
+ * @param periodUs typical step between a node's rows
  */
 export function clockChanges(rows: Rows, isReversed: boolean, periodUs: number): readonly string[] | undefined {
   if (periodUs > HOUR_US) return undefined;

@@ -1,16 +1,15 @@
-/** What is the day and what the month in a column of dates. */
+/** Detects the order of day, month and year in a date column. */
 import { type DateOrder, daysOf, writtenDate } from "../table/calendar.ts";
 
-/** What a column leaves open. */
 export interface Orders {
-  /** Those in which the most cells are dates; the likeliest first. */
+  /** Orders that parse the most cells, most likely first. */
   readonly possible: readonly DateOrder[];
-  /** Whether the possible ones give other days, but the same steps between them: all rows are of one day. */
+  /** All rows are from one day, so the order does not affect the steps between them. */
   readonly isOneDay: boolean;
 }
 
 const ORDERS: readonly DateOrder[] = ["day-month-year", "month-day-year", "year-month-day"];
-/** A day further than this from the row before is a jump, in days. */
+/** A larger step between rows counts as a jump. */
 const JUMP = 20;
 
 export function ordersOf(cells: readonly string[], name: string): Orders {
@@ -27,16 +26,16 @@ export function ordersOf(cells: readonly string[], name: string): Orders {
   });
   const best = Math.max(...candidates.map(({ fits }) => fits));
   const fitting = candidates.filter(({ fits }) => fits === best);
-  // As in much of Europe (DIN 5008): between points, the day comes first.
+  // With dots, the day comes first, as in much of Europe (DIN 5008).
   if (dates.every(({ isPointed }) => isPointed) && fitting.some(({ order }) => order === "day-month-year")) {
     return { possible: ["day-month-year"], isOneDay: false };
   }
-  // A year of two digits in front is rare: only where nothing else fits.
+  // A leading two-digit year is rare; accept it only if nothing else fits.
   const usual = fitting.filter(({ order }) => order !== "year-month-day");
   const open = usual.length > 0 && dates.some(({ order }) => order === undefined) ? usual : fitting;
   const said = orderInName(name);
   const possible = open.some(({ order }) => order === said) ? open.filter(({ order }) => order === said) : open;
-  // Rows that follow each other for more than a day: in the wrong order, each midnight is a jump by a month.
+  // In the wrong order, each midnight looks like a jump by a month.
   const isSteady = (one: (typeof candidates)[number]) =>
     one.steps > 0 && one.jumps === 0 && steadier(one.steps, dates.length);
   const steady = possible.filter(isSteady);
@@ -45,12 +44,12 @@ export function ordersOf(cells: readonly string[], name: string): Orders {
   return { possible: settled.map(({ order }) => order), isOneDay: settled.every(({ steps }) => steps === 0) };
 }
 
-/** Several rows a day: one reading a day may as well be one a month. */
+/** One reading a day cannot be distinguished from one a month. */
 function steadier(steps: number, rows: number): boolean {
   return rows >= 2 * steps;
 }
 
-/** The order that a name tells: "Time(dd/mm/yyyy)". */
+/** The order given in a column name: "Time(dd/mm/yyyy)". */
 function orderInName(name: string): DateOrder | undefined {
   const letters = /(?:[dtj]{1,2}|m{1,3}|[yaj]{2,4})[-/. ](?:[dtj]{1,2}|m{1,3})[-/. ](?:[dtj]{1,2}|[yaj]{2,4})/i.exec(
     name,

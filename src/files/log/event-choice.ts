@@ -1,36 +1,39 @@
-/** Which column of a log of texts says what matters, and which of its values do. */
+/** Event and priority columns. */
 
 import type { Column } from "../table/table.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import { shortList } from "./time-column.ts";
 import type { Wishes } from "./wishes.ts";
 
-/** A column that says what texts are about. */
+/** The column that labels each message's event. */
 export interface EventChoice {
   readonly column: Column;
-  /** Those that count; `undefined`: all but those that say that nothing is wrong. */
+  /** Values that count as events; `undefined`: all except "no fault" values. */
   readonly values: readonly string[] | undefined;
 }
 
-/** A column that may mark what matters, where only people know which of its values do. */
+/** A column that may mark events; the user must choose the values. */
 export interface Priority {
   readonly column: string;
-  /** The rarest first. */
+  /** Rarest first. */
   readonly values: readonly string[];
 }
 
-/** A column of these names says what a text is about. */
+/** Names of event columns. */
 const EVENT =
   /^(?:event|incident|fault|failure|anomaly|alarm|label|class|st(?:ö|oe)rung|ereignis|fehler)(?:[ _-]?(?:id|no|name|type))?$/i;
-/** Columns of these names say how bad something is, or of which kind; the surest first. */
+/** Names of severity or category columns, most reliable first. */
 const PRIORITIES = [
   /^_?(?:alarm|log|event|message|msg|melde|alarm)?[ _-]?(?:priority|prio|priorität|prioritaet|severity|urgency|schweregrad|dringlichkeit)$/i,
   /^(?:log|alarm|event)?[ _-]?(?:level|stufe|category|kategorie|type|typ|art|kind)$|^(?:meldungs|melde)(?:art|typ|klasse)$/i,
 ];
-/** A column of more values is no priority. Own choice. */
+/** Our choice. */
 const MOST_VALUES = 12;
 
-/** @throws LogError where the column that somebody names is not there */
+/**
+ * Finds the event column.
+ * @throws LogError if the requested column does not exist
+ */
 export function eventChoiceOf(free: readonly Column[], wishes: Wishes, fileName: string): EventChoice | undefined {
   const { event: asked, value, node } = wishes;
   if (asked === undefined) {
@@ -53,7 +56,10 @@ export function eventChoiceOf(free: readonly Column[], wishes: Wishes, fileName:
   });
 }
 
-/** The column of which somebody has to say which values count. @param free columns that hold neither text nor node */
+/**
+ * Finds a priority column.
+ * @param free columns other than text and node
+ */
 export function priorityIn(free: readonly Column[]): Priority | undefined {
   const ranked = PRIORITIES.flatMap((names) => free.filter(({ name }) => names.test(name)));
   for (const { name, cells } of ranked) {

@@ -1,4 +1,4 @@
-/** Finds the table in a file, and which of its columns say when. */
+/** Detects a log file's table layout and its time columns. */
 
 import { MOST_ROWS } from "../recording/rows.ts";
 import { SEPARATORS, type SeparatorName } from "../table/format.ts";
@@ -11,19 +11,18 @@ import { readingsOf } from "./reading-column.ts";
 import { type TimeChoice, timeChoiceOf } from "./time-column.ts";
 import type { Wishes } from "./wishes.ts";
 
-/** What may separate columns whose cells hold sentences. */
+/** Separators usable if cells contain spaces. */
 export const AROUND_TEXTS: readonly SeparatorName[] = ["comma", "semicolon", "tab", "bar"];
 const CANDIDATES: readonly SeparatorName[] = [...AROUND_TEXTS, "spaces"];
-/** Objects at the beginning, in a list, or behind other words of a line; in a cell of a table each of their quotes is doubled. */
+/** JSON objects at the start, in an array or after a line prefix; inside a CSV cell their quotes are doubled. */
 const JSON_OBJECT = /^(?:\s*\[)*\s*\{|^[^"{\n]*\{\s*"[^"\n]+"\s*:|^[^{\n]*\n[^{\n]*"\{\s*""[^"\n]+""\s*:/;
 
-/** A table, and which of its columns say when. */
 export interface Timed {
   readonly table: Table;
   readonly time: TimeChoice;
 }
 
-/** The table with a time and readings, separated as the file itself says or as gives most. */
+/** Finds the table with times and readings, using the declared or best-scoring separator. */
 export function tableWithTime(text: LogText, fileName: string, wishes: Wishes, separators = CANDIDATES): Timed {
   const sample = sampleOf(text);
   refuseLong(text, sample, fileName);
@@ -32,7 +31,7 @@ export function tableWithTime(text: LogText, fileName: string, wishes: Wishes, s
   const isJson = JSON_OBJECT.test(sample.head);
   if (!isJson) refuseSingle(sample, fileName);
   const candidates = isJson ? (["json"] as const) : separators;
-  // A single object holds its readings inside, if any.
+  // A single JSON object is not a table.
   const isTable = ({ columns }: Table) => !isJson || columns[0]!.cells.length > 1;
   const tables = candidates.flatMap((separator) => tableOf(probe, separator) ?? []).filter(isTable);
   const scores = tables.map(
@@ -41,13 +40,13 @@ export function tableWithTime(text: LogText, fileName: string, wishes: Wishes, s
   const best = tables[scores.indexOf(Math.max(...scores))];
   const table = best && tableOf(sample, best.separator);
   const time = table && timeChoiceOf(table, wishes, fileName);
-  if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // says what is wrong with lines
+  if (table === undefined) forEachRecord([sample.head], ",", fileName, () => undefined); // throws if the lines are malformed
   if (table === undefined || time === undefined) throw withoutTimes(tables, fileName, isJson);
   if (table.isOverfull) throw overfull(table, fileName);
   return { table: withHeadings(table, sample.head), time };
 }
 
-/** A log that is far beyond the limit is refused by its size, before all of it is read. */
+/** Rejects a log far beyond the row limit by its size, without reading it all. */
 function refuseLong({ length }: LogText, { head, later }: Sample, fileName: string): void {
   if (later.length === 0) return;
   const rows = length / (head.length / head.split("\n").length);
@@ -59,7 +58,7 @@ function refuseLong({ length }: LogText, { head, later }: Sample, fileName: stri
   });
 }
 
-/** A single line may be column names or a reading: either way, there is nothing to simulate. */
+/** A single line, whether header or reading, is nothing to simulate. */
 function refuseSingle({ head, later }: Sample, fileName: string): void {
   const lines = head.split(/\r\n?|\n/).filter((line) => line.trim() !== "");
   if (later.length > 0 || lines.length !== 1) return;
@@ -70,16 +69,16 @@ function refuseSingle({ head, later }: Sample, fileName: string): void {
   });
 }
 
-/** How much of a log a table is: times most of all, then readings. */
+/** Scores a candidate table: times weigh most, then readings. */
 function scoreOf(table: Table, wishes: Wishes, fileName: string): number {
-  // A separator that leaves the names of the columns in one piece is none.
+  // A real separator also splits the header.
   const whole = (table.isOverfull ? 0 : 1) + (table.names > 0 ? 1 : 0);
   try {
     const time = timeChoiceOf(table, wishes, fileName);
     if (time === undefined) return whole;
     return whole + 8 + (readingsOf(table.columns, time.columns).length > 0 ? 4 : 0);
   } catch (error) {
-    // Dates that may be read in two ways are times, too; more of the file may settle them.
+    // Ambiguous dates still count as times; more rows may resolve them.
     return whole + (error instanceof LogError && error.path === "format.time" ? 12 : 0);
   }
 }
@@ -118,7 +117,10 @@ function overfull({ first }: Table, fileName: string): LogError {
   });
 }
 
-/** The table with what stands above the names of its columns: "Temp" above "Out". @param text its beginning */
+/**
+ * Joins two-line headers, such as "Temp" above "Out".
+ * @param text start of the file
+ */
 function withHeadings(table: Table, text: string): Table {
   if (table.separator !== "spaces" || table.names < 2) return table;
   const [above = "", names = ""] = text.split(/\r\n?|\n/, table.names).slice(-2);

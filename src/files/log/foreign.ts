@@ -1,4 +1,4 @@
-/** Files that hold readings, but not as text in columns. */
+/** A file format that is not tabular text, with advice for converting it. */
 import { LogError } from "./log-error.ts";
 
 interface Foreign {
@@ -9,7 +9,7 @@ interface Foreign {
 
 const AS_CSV = "Open it in the program that it comes from, and save or export it as CSV";
 
-/** First characters of files, as the formats' specifications give them. */
+/** Magic bytes, from the formats' specifications. */
 const FOREIGN: readonly Foreign[] = [
   { begins: "PK\u0003\u0004", what: "a spreadsheet or another packed file", cure: AS_CSV },
   { begins: "\u00d0\u00cf\u0011\u00e0", what: "an old spreadsheet (.xls)", cure: AS_CSV },
@@ -23,7 +23,10 @@ const FOREIGN: readonly Foreign[] = [
   { begins: /^\s*(?:<!doctype|<html|<\?xml|<[a-z]\w*>)/i, what: "a page or an XML file", cure: AS_CSV },
 ];
 
-/** @throws LogError for a file of a kind that holds no text in columns */
+/**
+ * Checks a file's first bytes.
+ * @throws LogError for a known non-tabular format
+ */
 export function refuseForeign(beginning: string, fileName: string): void {
   const found = FOREIGN.find(({ begins }) =>
     typeof begins === "string" ? beginning.startsWith(begins) : begins.test(beginning),

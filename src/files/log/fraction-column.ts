@@ -1,18 +1,17 @@
-/** Parts of the second in a column of their own: date, time, ms. */
+/** Sub-second columns, as in: date, time, ms. */
 
 import type { Column } from "../table/table.ts";
 import { FRACTIONS, type Fraction } from "../table/time-format.ts";
 
-/** What such a column is called, by what it counts. */
 const NAMES: { readonly [fraction in Fraction]: RegExp } = {
   ms: /^(?:(?:time|clock|zeit|uhrzeit)[ _]?)?\(?(?:ms|msecs?|millis?|milli_?seconds?|millisekunden?|millisecondes?|mili_?segundos?)\)?$/i,
   us: /^(?:(?:time|clock|zeit|uhrzeit)[ _]?)?\(?(?:us|µs|μs|usecs?|micros?|micro_?seconds?|mikrosekunden?|microsecondes?)\)?$/i,
   ns: /^(?:(?:time|clock|zeit|uhrzeit)[ _]?)?\(?(?:ns|nsecs?|nanos?|nano_?seconds?|nanosekunden?|nanosecondes?)\)?$/i,
 };
-/** Digits of a count that stays below a second. */
+/** Maximum digits of a value below one second. */
 const DIGITS = { ms: 3, us: 6, ns: 9 } as const satisfies { readonly [fraction in Fraction]: number };
 
-/** What parts of a second a column counts, or `undefined` where it holds something else. */
+/** Returns a sub-second column's unit; `undefined` for other columns. */
 export function fractionIn({ name, kind, cells }: Column): Fraction | undefined {
   if (kind !== "number") return undefined;
   return FRACTIONS.find(

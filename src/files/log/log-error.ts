@@ -1,13 +1,13 @@
-/** A log that cannot be read, or of which nobody but its owner knows how. */
+/** Error for a log that is unreadable or ambiguous. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 
-/** What is wrong, and what helps, a sentence each. */
+/** Cause and remedy, one sentence each. */
 export interface LogTrouble {
-  /** The setting that it is about, as sensors name it. */
+  /** The sensor setting concerned. */
   readonly path: string;
-  /** Without the period. */
+  /** Without a final period. */
   readonly cause: string;
-  /** Without the period. */
+  /** Without a final period. */
   readonly cure: string;
 }
 
@@ -22,13 +22,13 @@ export class LogError extends SettingError {
   }
 }
 
-/** What a library threw at a file, as a LogError that quotes it; a LogError stays as it is. */
+/** Wraps a library's error in a LogError; a LogError is returned unchanged. */
 export function brokenFile(error: unknown, cause: string, cure: string): LogError {
   if (error instanceof LogError) return error;
   return new LogError({ path: "file", cause: `${cause} (${(error as Error).message})`, cure });
 }
 
-/** Cells in quotes, three at most. */
+/** Quotes up to three cells. */
 export function quotedCells(cells: readonly string[]): string {
   const shown = cells.slice(0, 3).map((cell) => JSON.stringify(cell.length > 40 ? `${cell.slice(0, 40)}…` : cell));
   return shown.join(", ");

@@ -1,23 +1,22 @@
-/** Which column tells nodes apart, and which one quantities. */
+/** Detects the columns that identify a row's node and its measured quantity. */
 
 import { NodeColumnSearch } from "../recording/node-column.ts";
 import type { Column } from "../table/table.ts";
 
-/** A column of these names says what was measured, where rows hold different quantities. */
+/** Names of quantity columns. */
 const QUANTITY =
   /^_?(?:metric|quantity|parameter|param|variable|field|characteristic|measurand|property|observed_?property|sensor_?type|measurement|list|messgr(?:ö|oe)(?:ß|ss)e|units?|einheit|unit_of_measurement)$/i;
-/** More than this are no quantities. */
 const MOST_QUANTITIES = 200;
-/** Names that say that it is the sensor itself: a log may hold a single one. */
+/** Names of sensor-id columns, accepted even with a single value. */
 const SENSOR = /^(?:sensor|node|device|mote|tag|var_?name)(?:[ _-]?(?:name|id))?$/i;
 
-/** The column that says which quantity a row holds, and the quantities. */
+/** A quantity column and its distinct values. */
 export interface Quantities {
   readonly column: Column;
   readonly names: readonly string[];
 }
 
-/** Columns of quantities; those with a single one included. Rows without a time hold none. */
+/** Finds quantity columns, including single-valued ones. Ignores rows without a time. */
 export function quantitiesOf(columns: readonly Column[], time: Column): readonly Quantities[] {
   return columns
     .filter(({ name, kind }) => kind === "text" && QUANTITY.test(name))
@@ -29,8 +28,8 @@ export function quantitiesOf(columns: readonly Column[], time: Column): readonly
 }
 
 /**
- * A column of tags that stand for different quantities, as in a plant's historian: TT101 is a temperature and PT205 a pressure. Their
- * letters differ, and so far do their readings that no limit would suit both.
+ * Finds a column of process-historian tags for different quantities (TT101 is a temperature, PT205 a pressure): different letters with
+ * disjoint value ranges.
  */
 export function taggedQuantities(columns: readonly Column[], readings: Column): Quantities | undefined {
   for (const column of columns) {
@@ -55,7 +54,7 @@ export function taggedQuantities(columns: readonly Column[], readings: Column): 
   return undefined;
 }
 
-/** Names such as sensor.loft_humidity and home/loft/temperature, where each ends with its quantity. */
+/** Names that end in their quantity, such as sensor.loft_humidity or home/loft/temperature. */
 function namedQuantities(column: Column, readings: Column): Quantities | undefined {
   if (column.kind !== "text") return undefined;
   const names = [
@@ -69,13 +68,12 @@ function namedQuantities(column: Column, readings: Column): Quantities | undefin
 const QUANTITY_AT_END =
   /[^a-z](temp|hum|moist|press|power|energy|co2|illum|lux|volt|current|batt|rssi|link.?quality|feucht|druck|leistung)[a-zäöü]*$/i;
 
-/** Letters and a number, as of ISA-5.1: "TT101", "PT-205", "FIC_301.PV". */
+/** ISA-5.1 tags: "TT101", "PT-205", "FIC_301.PV". */
 const TAG = /^([A-Z]{1,4})[-_ ]?\d+(?:[._-]\w+)*$/;
 
 /**
- * The column of the nodes' names: one whose names take turns, or explain why times repeat; or one that says that it names
- * the sensor, even of a single one.
- * @param timesUs of the rows, NaN where a row has none
+ * Finds the node column: one whose values alternate or explain repeated times, or a constant one named as a sensor id.
+ * @param timesUs row times; NaN if missing
  */
 export function nodeColumnOf(
   candidates: readonly Column[],

@@ -1,10 +1,10 @@
-/** How a column writes its numbers: decided by what all of its cells allow. */
+/** Detects a column's decimal separator, digit grouping and unit from all its cells. */
 import { isGap, type NumberForm, numberReader, scaleOf, withUnit } from "../table/number.ts";
 import type { Column } from "../table/table.ts";
 import { isUnit } from "../table/units.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 
-/** What is known from elsewhere. */
+/** Context from the rest of the file and the options. */
 export interface NumberHints {
   /** Whether commas separate columns. */
   readonly hasCommas: boolean;
@@ -18,13 +18,13 @@ export interface NumberChoice extends NumberForm {
   readonly notes: readonly string[];
 }
 
-/** The signs of a column's numbers, and what their places allow. */
+/** Evidence on the role of one separator character. */
 interface Evidence {
-  /** Numbers in which this sign stands. */
+  /** Numbers that contain it. */
   count: number;
-  /** Whether it is a decimal sign somewhere, since it cannot group thousands there. */
+  /** It occurs where it cannot group thousands. */
   isDecimal: boolean;
-  /** Whether it groups thousands somewhere, since it cannot be a decimal sign there. */
+  /** It occurs where it cannot be a decimal separator. */
   isGrouping: boolean;
 }
 
@@ -45,7 +45,7 @@ export function numberFormOf(column: Column, hints: NumberHints): NumberChoice {
   if (comma.isDecimal || point.isGrouping) return form("comma", point.count > 0);
   if (point.isDecimal || comma.isGrouping) return form("point", comma.count > 0);
   if (comma.count === 0 && point.count === 0) return form("point", false);
-  // Only signs with three digits behind them are left: 1.004 may be a thousand and four, or little more than one.
+  // Ambiguous: every separator is followed by three digits, so 1.004 may mean 1004.
   const sign = comma.count > 0 ? comma : point;
   const small = numbers.filter((number) => /^[+-]?\d{1,3}$/.test(number)).length;
   const isGrouped = small > 0 && sign.count > 0;
@@ -57,7 +57,7 @@ export function numberFormOf(column: Column, hints: NumberHints): NumberChoice {
   return form(asDecimal, false, [note]);
 }
 
-/** @throws LogError where most numbers are none with the decimal sign that somebody asked for */
+/** @throws LogError if most numbers are invalid with the requested decimal separator */
 function refuseMisfit({ cells }: Column, form: NumberForm, fileName: string): void {
   const read = numberReader(form);
   const numbers = cells.filter((cell) => !isGap(cell));
@@ -70,10 +70,10 @@ function refuseMisfit({ cells }: Column, form: NumberForm, fileName: string): vo
   });
 }
 
-/** Words behind fewer numbers than this share are no unit. */
+/** An unknown suffix is a unit only if this share of the numbers has it. */
 const MOST = 0.8;
 
-/** Numbers without their unit, and the unit that most have; of units such as W and kW, the one without a prefix. */
+/** Returns the bare numbers and the most common unit; of W and kW, the one without a prefix. */
 function numbersOf(cells: readonly string[]): {
   readonly numbers: readonly string[];
   readonly unit: string | undefined;
@@ -87,7 +87,7 @@ function numbersOf(cells: readonly string[]): {
       units.set(parts.unit, (units.get(parts.unit) ?? 0) + 1);
     numbers.push((parts?.number ?? cell).replace(/^[+\u2212-]/, ""));
   }
-  // "3 doors" is no reading in doors, unless nearly all are.
+  // "doors" in "3 doors" is no unit, unless nearly all cells have it.
   const known = [...units].filter(([unit, count]) => isUnit(unit) || count >= MOST * numbers.length);
   const [most] = known.sort((a, b) => b[1] - a[1]);
   const base = [...units.keys()].find(

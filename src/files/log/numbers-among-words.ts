@@ -1,10 +1,9 @@
-/** Histories of many things in one column, as Home Assistant keeps them: numbers of sensors between the words of switches. */
+/** Mixed columns, as in Home Assistant histories: numeric sensor values among textual switch states. */
 import { isGap } from "../table/number.ts";
 import { type Column, columnKind } from "../table/table.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import { isNamedReading } from "./reading-column.ts";
 
-/** Columns of such a history are called so. */
 const READING = /^_?(?:state|value|val|payload|wert|data)$/i;
 
 interface Sorted {
@@ -13,9 +12,9 @@ interface Sorted {
 }
 
 /**
- * Takes a column of readings for one of numbers, where another column tells those that have numbers from those that have none.
- * @param value the column that somebody asks for
- * @throws LogError where most rows hold words: the simulated reader takes a column of these for a mistake
+ * Treats a mixed column as numeric if another column separates its numeric from its textual entities.
+ * @param value the requested column
+ * @throws LogError if most rows are text, which the simulation's reader would reject
  */
 export function numbersAmongWords(columns: readonly Column[], value: string | undefined, fileName: string): Sorted {
   const readings = columns.find(({ name, kind }) => kind === "text" && READING.test(name));
@@ -42,7 +41,7 @@ export function numbersAmongWords(columns: readonly Column[], value: string | un
 
 const isMeasured = (column: Column) => column.kind === "number" && isNamedReading(column);
 
-/** The names that have no number, where all others have nothing else. */
+/** Returns the entities without numbers, provided that all others have only numbers. */
 function withoutNumbers(names: readonly string[], readings: readonly string[]): readonly string[] | undefined {
   const filled = [...names.keys()].filter((row) => !isGap(readings[row]!));
   const kinds = [...Map.groupBy(filled, (row) => names[row]!)].map(([name, rows]) => {

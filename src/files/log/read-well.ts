@@ -1,4 +1,4 @@
-/** Reads all rows of a log, and settles what only all of them can tell: fill values, and offsets of local times. */
+/** Reads all rows of a log and detects what needs them all: fill values and UTC offsets. */
 
 import { type Recordings, straighten } from "../recording/recording.ts";
 import { type CellReader, type Rows, readRows } from "../recording/rows.ts";
@@ -10,7 +10,7 @@ import type { TimeChoice } from "./time-column.ts";
 import { offsetsBetween, zoneInName } from "./time-zone.ts";
 import type { Wishes } from "./wishes.ts";
 
-/** What is settled before all rows are read. */
+/** The format detected from a sample of the log. */
 export interface Reading {
   readonly fileName: string;
   readonly asked: ColumnNames;
@@ -18,14 +18,13 @@ export interface Reading {
   readonly time: TimeChoice;
   readonly wishes: Wishes;
   readonly notes: readonly string[];
-  /** Where values are no numbers. */
+  /** Reader for non-numeric values. */
   readonly readCell?: CellReader;
 }
 
-/** A log that was read as a whole. */
 export interface WellRead {
   readonly format: TableFormat;
-  /** What people must know of how it was understood, each a sentence without its period. */
+  /** Notes on how the log was interpreted; sentences without a final period. */
   readonly notes: readonly string[];
   readonly rows: Rows;
   readonly recordings: Recordings;
@@ -82,15 +81,15 @@ function usualStepUs({ timesUs, nodes }: Rows): number {
   return steps[steps.length >>> 1] ?? 0;
 }
 
-/** Nines (-999, 9999, -99.9), the limits of integers, and what a DS18B20 library returns of a sensor that is away. */
+/** Nines (-999, 9999, -99.9), integer limits, and a DS18B20 library's value for a disconnected sensor. */
 const FILL = /^-?(?:9{2,}\.9+|9{3,}|32767|32768|65535|2147483647|4294967295)$|^-127$/;
-/** Round numbers far below zero, such as -200, stand for no reading where they come again and again. */
+/** Repeated round negative values, such as -200, also mean "no reading". */
 const ROUND = 100;
 const OFTEN = 3;
-/** How far from all others a fill value lies, in spans of these. */
+/** Minimum distance of a fill value from the other readings, in multiples of their range. */
 const CLEAR = 2;
 
-/** The fill values among readings: those that lie far from all others. */
+/** Finds the fill values that lie far from all other readings. */
 function fillValues(values: Float64Array): readonly number[] {
   const seen = new Set<number>();
   let low = Number.POSITIVE_INFINITY;
@@ -108,7 +107,7 @@ function fillValues(values: Float64Array): readonly number[] {
   return [...seen].filter((value) => value < low - room || value > high + room).sort((a, b) => a - b);
 }
 
-/** The least reading, where it is such a round number. */
+/** Returns the minimum if it is a repeated round negative number. */
 function roundOnes(values: Float64Array): number | undefined {
   let least = 0;
   let count = 0;

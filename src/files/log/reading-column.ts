@@ -1,17 +1,17 @@
-/** Which columns of numbers are readings, and which count rows, name devices or say how good a reading is. */
+/** Ranks numeric columns by how likely they hold sensor readings rather than counters, ids, diagnostics or states. */
 import { isGap, withUnit } from "../table/number.ts";
 import type { Column } from "../table/table.ts";
 import { unitInName } from "../table/units.ts";
 
-/** What a column of readings is called where it has no name of its own. */
+/** Generic names of a value column. */
 const READING = /^_?(?:value|val|payload|state|varvalue|measurement_?value|messwert|wert|valeur|valor|data)$/i;
-/** Names of quantities that sensors measure. One of these is the reading, wherever it stands. */
+/** Names of measured quantities; such a column is preferred wherever it is. */
 const MEASURED =
   /(?:^|[^a-z])(?:temp(?:erature?)?|temperatur|humidity|hum|feuchte|feuchtigkeit|moisture|pressure|druck|power|leistung|energy|energie|co2|pm ?\d+|lux|illuminance|noise|vibration|level|fuellstand|flow|durchfluss|weight|gewicht|speed|distance|rain|wind)(?:[^a-z]|\d|$)/i;
-/** Numbers that tell rows, devices or places apart, or how a reading came: never what a sensor measured. */
+/** Names of ids, counters and transport metadata; never readings. */
 const NEVER =
   /^(?:#|no\.?|nr\.?|index|idx|row|rownum|record|rn|seq(?:uence)?|counter|count|entry_?id|id|table|reading|sample|epoch|(?:time|tiempo|zeit|tijd|temps|tempo)_?(?:ms|us|s)|timestamp|unix.*|.*[ _-]id|.*(?<=[a-z])I[dD]|.*serial.*|sn|s\/n|f_?cnt|frame_?(?:counter|count|no)|f_?port|port|from|to|.*[ _-]name|uptime|qos|retain|hops?.*|payload_?(?:bytes|size|length)|year|month|day|hour|minute|second)$/i;
-/** How a device, its radio or its battery does; in small letters without accents. */
+/** Names of device, radio and battery diagnostics; lower case, without accents. */
 const HARDLY = new RegExp(
   `^(?:${[
     "rssi|snr|lqi|link_?quality|dr|sf|freq(?:uency)?|channel|canal|signaa?l[ _-]?(?:starke|sterkte|strength|quality|level).*|senal|[tr]x[ _-].*|crc.*",
@@ -22,22 +22,25 @@ const HARDLY = new RegExp(
     "bat(?:t(?:er(?:y|ie))?)?(?:$|[^a-z].*|(?:level|volt|v$|percent|pct|state|status|soc|charge|low|spannung|stand|ladung).*)|vbat.*|akku.*|bateria.*|batterij.*",
   ].join("|")})$`,
 );
-/** Quantities as a part of longer words in several languages: Außentemperatur, luchtvochtigheid. */
+/** Quantities inside compound words in several languages: Außentemperatur, luchtvochtigheid. */
 const MEASURED_WITHIN =
   /temperat|temp(?![a-z])|humid|humed|umidi|umidade|feucht|vocht|(?:druck|leistung|fullstand|helligkeit|niederschlag)(?![a-z])|presion|pression|pressao|potencia|puissance|vermogen/;
 /** Short names of temperatures: t1, t_c, tmpf. */
 const TEMPERATURE = /^t(?:mp)?[ _-]?(?:\d{1,2}|[cf]|in|out)$/;
-/** What is measured on its own, or says how a battery does. */
+/** Either a measurement or a battery diagnostic. */
 const ELECTRIC = /volt(?:age|aje)?(?![a-z])|spannung|spanning|tension|current|corriente|courant|strom(?![a-z])/;
 
-/** Columns that may hold the reading, the likeliest first and those that hardly do last. @param taken columns that hold something else */
+/**
+ * Returns the candidate value columns, most likely first.
+ * @param taken columns already assigned
+ */
 export function readingsOf(columns: readonly Column[], taken: readonly Column[]): readonly Column[] {
   const free = columns.filter((column) => column.kind === "number" && !taken.includes(column));
   const ranked = free.map((column) => ({ column, rank: rankOf(column) }));
   return ranked.sort((a, b) => b.rank - a.rank || a.column.index - b.column.index).map(({ column }) => column);
 }
 
-/** Whether a column may hold readings at all; one that counts rows, or names devices, is read only if asked for. */
+/** Whether a column may hold readings; counters and ids are read only on request. */
 export function mayBeReading(column: Column): boolean {
   return rankOf(column) > 0;
 }
@@ -47,16 +50,16 @@ export function isNamedReading(column: Column): boolean {
   return rankOf(column) > 4.2;
 }
 
-/** What different quantities are called: columns of these names are no sensors of the same kind. */
+/** Names of quantities; columns that differ in these are different kinds of sensor. */
 const QUANTITIES =
   /temp|hum|feucht|moist|^rh|press|druck|volt|spannung|current|strom|power|leistung|energ|co2|^co$|no2|^o3|so2|voc|pm\d|lux|light|licht|wind|rain|regen|niederschlag|speed|level|acc|gyr|mag|solar|strahl|flow|gas|water|wasser|noise|^\w$/i;
-/** Columns that say something of another one's readings: the highest of them, what they feel like, what they should be. */
+/** Names of derived columns: extremes, averages, apparent values, set points. */
 const DERIVED =
   /(?:^|[^a-z])(?:min|max|hi|high|low|avg|average|mean|mittel|median|std|stddev|dpt)(?:[^a-z]|$)|minimum|maximum|dew|taupunkt|feels|heat.?index|wind.?chill|set.?point|soll|target|trend|delta|diff|total/i;
 
 /**
- * The columns that hold the same quantity as one of them, that one included, as if each was a sensor's own: by their units,
- * else by names such as "temp 1" and "temp 2", or "Loft" and "Cellar".
+ * Returns the columns with the same quantity as `first` (included), as candidates for one sensor each. Matches by unit, else by names such
+ * as "temp 1" and "temp 2", or "Loft" and "Cellar".
  */
 export function alikeColumns(readings: readonly Column[], first: Column): readonly Column[] {
   const quantity = ({ name: ownName, heading: name = ownName, unit, cells }: Column) => {
@@ -89,7 +92,7 @@ function isMeasured(plain: string): boolean {
   return MEASURED.test(plain.replaceAll("_", " ")) || MEASURED_WITHIN.test(plain) || TEMPERATURE.test(plain);
 }
 
-/** "innerTemp" as words, "Füllstand" without accents, in small letters. */
+/** Splits camelCase, strips accents and converts to lower case. */
 function plainName(name: string): string {
   const words = name.replace(/(?<=[a-z])(?=[A-Z])/g, " ");
   return words.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();

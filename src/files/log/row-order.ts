@@ -1,11 +1,14 @@
-/** The times of a log's rows, and whether it begins with its latest reading. */
+/** Row times and row order. */
 
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 import type { Column } from "../table/table.ts";
 import { joinedTimeReader, type TimeForm, type TimeFormat, timeReader } from "../table/time-format.ts";
 import type { TimeChoice } from "./time-column.ts";
 
-/** The time of each row, µs; NaN where it has none. @param columns all, perhaps with fewer rows than the choice saw */
+/**
+ * Returns each row's time, µs; NaN if missing.
+ * @param columns all columns, possibly filtered to fewer rows
+ */
 export function timesOf(columns: readonly Column[], time: TimeChoice): readonly number[] {
   const own = time.columns.map(({ index }) => columns[index]!);
   const format: TimeFormat = { time: time.form, fraction: time.fraction, decimal: "comma", order: "oldest-first" };
@@ -14,7 +17,10 @@ export function timesOf(columns: readonly Column[], time: TimeChoice): readonly 
   return own[0]!.cells.map((_, row) => read(own.map(({ cells }) => cells[row]!)));
 }
 
-/** Whether most steps between rows of a node lead backwards. @param timesUs of the rows, NaN where a row has none */
+/**
+ * Whether most steps between a node's rows go back in time.
+ * @param timesUs row times; NaN if missing
+ */
 export function isNewestFirst(timesUs: readonly number[], node: Column | undefined, form: TimeForm): boolean {
   const lastUs = new Map<string, number>();
   let forwards = 0;
@@ -28,7 +34,7 @@ export function isNewestFirst(timesUs: readonly number[], node: Column | undefin
   return forwards < 0;
 }
 
-/** The shorter of both ways between two times of day: from 0:05 to 23:55 it is ten minutes back. */
+/** Wraps a time-of-day difference to ±12 h: 0:05 to 23:55 is −10 min. */
 function shortWayUs(stepUs: number): number {
   return stepUs - Math.round(stepUs / US_PER_DAY) * US_PER_DAY;
 }

@@ -1,4 +1,4 @@
-/** Decides once how a log of texts is written, as `settle` does for readings. */
+/** Detects the format of a log of text messages and reads it; {@link settle} handles numeric logs. */
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { TextCollector } from "../recording/text-log.ts";
@@ -16,34 +16,33 @@ import { textColumnsOf } from "./text-columns.ts";
 import { shortList } from "./time-column.ts";
 import type { Wishes } from "./wishes.ts";
 
-/** A log of texts, understood and read. */
 export interface SettledTexts extends WellRead {
   readonly fileName: string;
   readonly columns: {
     readonly timestamp: string;
     readonly text: string;
     readonly node: string | undefined;
-    /** What says what texts are about; `undefined` where no column seems to. */
+    /** Column of event labels, if detected. */
     readonly event: string | undefined;
   };
-  /** The values of the event's column that count, where somebody listed them. */
+  /** Event values that count, if the user listed them. */
   readonly eventValues: readonly string[] | undefined;
-  /** What may mark events, where only people know which of its values do. */
+  /** A column that may mark events; the user must choose the values. */
   readonly priority: Priority | undefined;
-  /** How many texts differ. */
+  /** Number of distinct texts. */
   readonly different: number;
   /** The first text. */
   readonly first: string;
-  /** Rows about something that matters. */
+  /** Number of rows that belong to an event. */
   readonly aboutEvents: number;
 }
 
 const WITHOUT_YEAR = `the lines name no year: ${ASSUMED_YEAR} is assumed`;
 
 /**
- * Reads a log whose rows hold texts instead of readings.
- * @returns `undefined` where it holds readings, or no texts either
- * @throws SettingError where it cannot be read, or leaves open how
+ * Reads a log of text messages.
+ * @returns `undefined` if it holds readings, or no texts
+ * @throws SettingError if it is unreadable or ambiguous
  */
 export function settleTexts(text: LogText, fileName: string, wishes: Wishes = {}): SettledTexts | undefined {
   refuseForeign(text.slice(0, 256), fileName);
@@ -84,7 +83,7 @@ function withoutEvents({ column, values }: EventChoice, fileName: string): LogEr
   });
 }
 
-/** `undefined` where there is none: what is wrong with the log is said when it is read as one of readings. */
+/** `undefined` on failure; the error is reported when the log is read as numeric. */
 function timedTable(text: LogText, fileName: string, wishes: Wishes): Timed | undefined {
   const lines = logLinesIn(sampleOf(text).head);
   try {

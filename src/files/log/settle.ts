@@ -1,6 +1,6 @@
 /**
- * Decides once for a whole log how it is written. What comes out is explicit: names of columns, forms, separators, offsets.
- * The simulated reader follows it and guesses nothing.
+ * Detects the format of a numeric sensor log: columns, separators, number and time formats, offsets. The result is explicit, so the
+ * simulation's reader never guesses.
  */
 
 import { isGood } from "../recording/quality.ts";
@@ -23,18 +23,20 @@ import { stateColumn, statesIn } from "./state-column.ts";
 import { shortList, type TimeChoice } from "./time-column.ts";
 import type { Wishes } from "./wishes.ts";
 
-/** A log, understood and read. */
 export interface Settled extends WellRead {
   readonly fileName: string;
   readonly columns: ColumnNames;
   readonly unit: string | undefined;
-  /** Further columns of readings. */
+  /** Other columns with readings. */
   readonly otherValues: readonly string[];
-  /** Columns that may be sensors of their own, where one of them is read. */
+  /** Columns that may each be a separate sensor, if only one is read. */
   readonly alikeValues: readonly string[];
 }
 
-/** @throws SettingError where the log cannot be read, or leaves open how */
+/**
+ * Detects a log's format and reads it.
+ * @throws SettingError if it is unreadable or ambiguous
+ */
 export function settle(text: LogText, fileName: string, wishes: Wishes = {}): Settled {
   refuseForeign(text.slice(0, 256), fileName);
   checkedBeginning(text.pieces(), fileName);
@@ -50,7 +52,7 @@ export function settle(text: LogText, fileName: string, wishes: Wishes = {}): Se
   const taken = metric === undefined ? timeColumns : [...timeColumns, own(metric.column)];
   const named = nodeOf(columns, taken, timesUs, about);
   const value = readingOf(columns, named === undefined ? timeColumns : [...timeColumns, named], about);
-  // Columns that are nodes' own leave nothing for a column of names to tell apart, unless somebody wants it to.
+  // With one value column per node, a node column is used only on request.
   const node = value.columns.length > 1 && wishes.node === undefined ? undefined : named;
   const [first] = value.columns as readonly [Column];
   const cells = value.columns.length === 1 ? first.cells : value.columns.flatMap((column) => column.cells);
@@ -99,18 +101,18 @@ export function settle(text: LogText, fileName: string, wishes: Wishes = {}): Se
   };
 }
 
-/** The column that says which readings are bad, where some are. */
+/** Finds a quality column that marks some readings as bad. */
 function qualityColumn(columns: readonly Column[], { value, node }: ColumnNames): Column | undefined {
   return columns.find(({ name, cells }) => {
     if (!/qualit|valid|^good$|status|güte/i.test(name) || name === value || name === node) return false;
     const said = cells.filter((cell) => cell !== "").map(isGood);
-    // OPC's codes are told from other numbers, such as counts or per cent, by the code for good: 192.
+    // Numbers are OPC quality codes only if 192 (good) occurs.
     const areCodes = cells.some((cell) => /^\d+$/.test(cell));
     return said.includes(false) && !said.includes(undefined) && (!areCodes || cells.includes("192"));
   });
 }
 
-/** The quantity to read where one column holds several. */
+/** Selects the quantity to read if one column holds several. */
 function metricOf(
   { table: { columns }, wishes: { metric: wish, node }, fileName }: About,
   time: TimeChoice,
@@ -145,7 +147,7 @@ function metricOf(
   });
 }
 
-/** The columns with those rows only in which one of them holds this text. */
+/** Keeps the rows in which column `by` equals `text`. */
 function rowsOf(columns: readonly Column[], by: Column, text: string): readonly Column[] {
   const isKept = by.cells.map((cell) => cell === text);
   return columns.map((column) => ({ ...column, cells: column.cells.filter((_, row) => isKept[row]) }));
@@ -170,7 +172,7 @@ function nodeOf(
   return nodeColumnOf(free, timesUs, table.names > 0 || table.separator === "json");
 }
 
-/** Names are words, or whole numbers; readings are no names. */
+/** Node names are words or integers, not readings. */
 function couldName(column: Column): boolean {
   const { kind, cells } = column;
   return (
@@ -190,16 +192,15 @@ function columnOf(columns: readonly Column[], setting: "value" | "node", name: s
   });
 }
 
-/** What is read, and what else there is. */
 interface ChosenReadings {
-  /** One, or one for each node. */
+  /** One column, or one per node. */
   readonly columns: readonly Column[];
   readonly others: readonly string[];
-  /** Those that seem to hold the same of other nodes, the chosen one included. */
+  /** Columns that seem to hold the same quantity for other nodes, including the chosen one. */
   readonly alike: readonly string[];
 }
 
-/** What `--value` says where each column of readings is a node's own. */
+/** Value of `--value` for one column per node. */
 const ALL = "all";
 
 function readingOf(
@@ -243,10 +244,10 @@ function unitOf(value: Column, { unit }: NumberChoice, columns: readonly Column[
   return unit ?? said ?? unitInName(value.name) ?? (beside?.cells[0] || undefined);
 }
 
-/** Accents and signs that follow each other in no Western language, and control characters between letters. */
+/** Mojibake: runs of accented characters, or control characters between letters. */
 const GARBLED = /[\u0080-\u00ff]{4}|[\u0080-\u009f].[\u0080-\u009f]/;
 
-/** What to do about names that nobody can read: text of an older code page, as of Russia or Japan, is read as if it was Western. */
+/** Warns of garbled names: legacy code pages (e.g. Russian, Japanese) are decoded as Western. */
 function codePageNotes({ columns, first }: Table): readonly string[] {
   const garbled = [...columns.map(({ name }) => name), ...first].find((text) => GARBLED.test(text));
   if (garbled === undefined) return [];

@@ -1,8 +1,8 @@
-/** Sensors that say one of two things: a door is open or closed, somebody is there or not. */
+/** Binary sensors, such as door contacts and presence detectors. */
 import { isGap } from "../table/number.ts";
 import type { Column } from "../table/table.ts";
 
-/** What a cell says for 0 and for 1. */
+/** Words for 0 and 1. */
 const PAIRS = [
   ["false", "true"],
   ["off", "on"],
@@ -17,11 +17,11 @@ const PAIRS = [
   ["nein", "ja"],
 ] as const;
 
-/** What such sensors are called, also by Zigbee2MQTT and Home Assistant. */
+/** Includes the names used by Zigbee2MQTT and Home Assistant. */
 const SENSORS =
   /^(?:contact|occupancy|occupied|presence|motion|moving|door|window|opening|water_?leak|leak|smoke|gas|carbon_monoxide|vibration|tür|fenster|kontakt|bewegung|anwesenheit|rauch)$/i;
 
-/** The words for 0 and 1 of a column that holds nothing else, as they are written there. */
+/** Returns a binary column's words for 0 and 1, as written there. */
 export function statesIn({ kind, cells }: Column): readonly string[] | undefined {
   if (kind !== "text") return undefined;
   const said = [...new Set(cells)].filter((cell) => !isGap(cell));
@@ -30,7 +30,10 @@ export function statesIn({ kind, cells }: Column): readonly string[] | undefined
   return pair?.map((word) => said.find((cell) => cell.toLowerCase() === word) ?? word);
 }
 
-/** The column of such a sensor. @param isAlone whether no column holds numbers: then its name does not matter, if it ever changes */
+/**
+ * Finds a binary sensor's column.
+ * @param isAlone no column is numeric, so any binary column that changes is accepted
+ */
 export function stateColumn(columns: readonly Column[], isAlone: boolean): Column | undefined {
   const found = columns.filter((column) => statesIn(column) !== undefined);
   return (

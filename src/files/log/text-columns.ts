@@ -1,4 +1,4 @@
-/** Which column of a log of texts holds the message, which names the machine, and which says what matters. */
+/** Detects the message, node, event and priority columns of a text log. */
 
 import { isNothing } from "../recording/event-column.ts";
 import type { Column, Table } from "../table/table.ts";
@@ -9,34 +9,32 @@ import { mayBeReading, readingsOf } from "./reading-column.ts";
 import { shortList } from "./time-column.ts";
 import type { Wishes } from "./wishes.ts";
 
-/** What each column of texts is for. */
 export interface TextColumns {
   readonly message: Column;
   readonly node: Column | undefined;
-  /** Says what a message is about. */
   readonly event: EventChoice | undefined;
-  /** Where nothing does, a column that may, once somebody says which of its values count. */
+  /** Set only if there is no event column. */
   readonly priority: Priority | undefined;
 }
 
-/** A column of these names holds the message, be it a sentence or a code. */
+/** Names of message columns. */
 const MESSAGE =
   /^(?:log|event|alarm|error|fault|status)?[ _-]?(?:message|msg|text|description)$|^(?:alarm|fehler|stör(?:ungs)?|ereignis|status)?(?:meldung|text|nachricht|beschreibung)(?:stext)?$|^(?:mensaje|messaggio|mensagem|melding)$/i;
-/** Numbers beside a message that say how bad it is, or which one. */
+/** Names of numeric metadata beside a message, such as severity or code. */
 const BESIDE =
   /^_?(?:severity|priority|prio|priorität|(?:log)?[ _-]?level|(?:.*[ _-])?code|facility|line|thread|(?:duration|dauer)(?:[^a-z].*)?)$/i;
-/** A column of these names holds codes instead of messages. */
+/** Names of columns with codes instead of messages. */
 const CODE = /^(?:(?:alarm|error|fault|event|message|fehler|störungs|melde)[ _-]?)?code$/i;
-/** A column of these names says where a message is from, however many words that takes. */
+/** Names of origin columns, however wordy their values. */
 const MACHINE =
   /^(?:node|sensor|device|machine|host|hostname|station|asset|equipment|unit|line|plant|location|room|site|source|sender|tag|operator|user|maschine|anlage|gerät|geraet|linie|standort|raum|ort|bediener|schicht|shift|máquina|machina|équipement)(?:[ _-]?(?:id|name|no|nr))?$/i;
-/** Words of a text, in the mean, from which on a column without such a name holds messages rather than states such as "on". */
+/** Mean words per cell from which a column holds messages rather than states such as "on". */
 const WORDS = 1.5;
 
 /**
- * Finds them by their headings, and by their texts where no heading tells.
- * @param free the columns that are not the time
- * @returns `undefined` where the log holds readings, or no texts either
+ * Assigns the columns by name, or else by content.
+ * @param free the non-time columns
+ * @returns `undefined` if the log holds readings, or no texts
  */
 export function textColumnsOf(
   { columns, names }: Table,
@@ -51,7 +49,7 @@ export function textColumnsOf(
   if (message === undefined) return undefined;
   const left = others.filter((column) => column !== message);
   const priority = priorityIn(left);
-  // Where each row has a number of its event, a priority beside it tells more.
+  // If every row has an event id, a priority column is more informative.
   const isSure = priority === undefined || found?.column.cells.some(isNothing) === true;
   const event = wishes.event === undefined && (message === found?.column || !isSure) ? undefined : found;
   const candidates = others.filter((column) => column.kind === "text" && column !== message);
@@ -64,7 +62,7 @@ export function textColumnsOf(
   return { message, event, node, priority: event === undefined ? priority : undefined };
 }
 
-/** A list of alarms has no other text than what is wrong: "time, machine, alarm". */
+/** In an alarm list ("time, machine, alarm"), the event is also the message. */
 function aloneIn(event: EventChoice | undefined, others: readonly Column[]): Column | undefined {
   return event === undefined || readingsOf(others, []).length > 0 ? undefined : longest([event.column]);
 }
@@ -74,7 +72,7 @@ function messageOf(columns: readonly Column[], { value }: Wishes): Column | unde
   if (value !== undefined) return texts.find(({ name }) => name === value);
   const named = texts.find(({ name }) => MESSAGE.test(name));
   const readings = readingsOf(columns, []);
-  // Beside a column of another name, any number may be the reading.
+  // Without a named message column, any numeric column may be the reading.
   const isOfReadings = readings.some((one) => named === undefined || (mayBeReading(one) && !BESIDE.test(one.name)));
   if (isOfReadings) return undefined;
   return named ?? longest(texts.filter(({ name }) => !MACHINE.test(name))) ?? texts.find(({ name }) => CODE.test(name));

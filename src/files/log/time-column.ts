@@ -1,4 +1,4 @@
-/** Which column says when, and how. */
+/** Detects a log's time column and its format. */
 import { type DateOrder, writtenClock, writtenDate } from "../table/calendar.ts";
 import { joinedNames } from "../table/columns.ts";
 import { isBeyondDay } from "../table/elapsed-clock.ts";
@@ -9,15 +9,15 @@ import { fractionIn } from "./fraction-column.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 import type { Wishes } from "./wishes.ts";
 
-/** How a log says when. */
+/** The columns that hold a log's time, and their format. */
 export interface TimeChoice {
-  /** As a scenario names it: "Date + Time" for two columns. */
+  /** The name in a scenario: "Date + Time" for two columns. */
   readonly name: string;
   readonly columns: readonly Column[];
   readonly form: TimeForm;
-  /** What the last column counts, where it holds parts of a second. */
+  /** Unit of the last column, if it holds fractional seconds. */
   readonly fraction?: Fraction;
-  /** Whether cells name their zone, or count from an instant in UTC. */
+  /** Whether cells include a zone or count from a UTC instant. */
   readonly isZoned: boolean;
   readonly notes: readonly string[];
 }
@@ -30,13 +30,16 @@ interface Candidate {
 const TIMELY =
   /time|date|stamp|datum|zeit|uhr|fecha|hora|heure|tijd|data\b|ora\b|created|when|recorded|changed|^_?ts$|^t$/i;
 const CLOCKLY = /time|zeit|uhr|hora|heure|hour|ora\b|tijd|clock|^h{1,2}(?:mm(?:ss)?)?$|^std$|stunde/i;
-/** Of several, those say when something was made or ends, not when it was measured. */
+/** Names of times other than the measurement time; ranked lower. */
 const OTHERWISE = /start|stop|end$|ende$|received|updated|export|expire/i;
 const YEAR_US = 365.25 * 86_400e6;
-/** Years in which logs are made: a number that gives another date is no time. */
+/** Plausible years for a log. Numbers outside this range are not timestamps. */
 const PLAUSIBLE_US = [(1990 - 1970) * YEAR_US, (2100 - 1970) * YEAR_US] as const;
 
-/** @throws LogError where no column is a time, or its dates may be read in two ways */
+/**
+ * Chooses the time column; `undefined` if there is no candidate.
+ * @throws LogError if the named column is missing or invalid, or the date order is ambiguous
+ */
 export function timeChoiceOf({ columns }: Table, wishes: Wishes, fileName: string): TimeChoice | undefined {
   if (wishes.timestamp !== undefined) return wished(columns, wishes.timestamp, wishes, fileName);
   const candidates = columns.flatMap((column) => candidateOf(column, columns, wishes, fileName) ?? []);
@@ -47,7 +50,7 @@ export function timeChoiceOf({ columns }: Table, wishes: Wishes, fileName: strin
   return choice && withFraction(choice, columns, wishes);
 }
 
-/** A time with the parts of its seconds, where another column counts them and is not all that there is to read. */
+/** Adds a fractional-seconds column, unless it is the only numeric column left. */
 function withFraction(choice: TimeChoice, columns: readonly Column[], wishes: Wishes): TimeChoice {
   const free = columns.filter((column) => !choice.columns.includes(column) && column.kind === "number");
   const beside = free.find((column) => column.name !== wishes.value && fractionIn(column) !== undefined);
@@ -59,7 +62,7 @@ function split(choice: TimeChoice, beside: Column): TimeChoice {
   return { ...choice, name: `${choice.name} + ${beside.name}`, columns: [...choice.columns, beside], fraction };
 }
 
-/** Whether times tell more than whole seconds already, or count from when a logger was switched on. */
+/** Whether times already have sub-second resolution, or are elapsed times. */
 function hasFraction({ columns, form }: TimeChoice): boolean {
   return (
     /^(?:elapsed|unix-[mun]s)/.test(form) ||
@@ -123,12 +126,12 @@ function candidateOf(
     const make = (): TimeChoice => ({ ...joined(column, clock), form: "compact", isZoned: false, notes: [] });
     return { make, rank: 54 + extra };
   }
-  // A time since an epoch is in UTC, and comes before a local time beside it; without a name, it may be something else.
+  // An epoch time is in UTC and outranks a local time, but only if its name suggests a time.
   const isEpoch = found.form.startsWith("unix") && extra > 100;
   return { make: () => found, rank: (found.form.startsWith("elapsed") ? 20 : isEpoch ? 65 : 50) + extra };
 }
 
-/** What columns are called that hold a date in parts, in the order in which they are read. */
+/** Headings of date components, in parsing order. */
 const PARTS = [
   /^(?:year|yyyy|yr|jahr|ann[ée]e|a[ñn]o|anno|yy)$/i,
   /^(?:month|mm|mon|mo|monat|mois|mes|mese)$/i,
@@ -138,7 +141,7 @@ const PARTS = [
   /^(?:sec|second|ss|sekunde|seconde|segundo)$/i,
 ];
 
-/** The columns of a date in parts: year, month and day at least. */
+/** Finds a date split over columns: at least year, month and day. */
 function partsOf(columns: readonly Column[]): readonly Column[] | undefined {
   const found = PARTS.map((name) => columns.find((column) => column.kind === "number" && name.test(column.name)));
   const end = found.indexOf(undefined);
@@ -151,7 +154,7 @@ function calendarParts(columns: readonly Column[]): TimeChoice {
   return { name, columns, form: "year-month-day", isZoned: false, notes: [] };
 }
 
-/** What says that 12:30 is twelve and a half minutes: "Elapsed (mm:ss)". */
+/** Headings that mark minutes and seconds: "Elapsed (mm:ss)". */
 const MINUTES = /\bm{1,2}:ss?\b|\bmin(?:utes)?:s/i;
 
 function clockAlone(column: Column): TimeChoice {
@@ -173,7 +176,7 @@ function hasClock({ cells }: Column): boolean {
   });
 }
 
-/** The column with the time of day that belongs to a column of dates. */
+/** Finds the time-of-day column for a date column. */
 function clockBeside(date: Column, columns: readonly Column[]): Column | undefined {
   const others = columns.filter((column) => column !== date);
   return (
@@ -225,7 +228,7 @@ function orderOf(
 
 const filled = ({ cells }: Column) => cells.filter((cell) => cell !== "");
 
-/** A column of numbers as times: dates written as digits, time since an epoch, or elapsed time where its name says so. */
+/** Interprets a numeric column as compact dates, epoch times or, given a suitable name, elapsed times. */
 function counted(column: Column): TimeChoice | undefined {
   if (column.kind !== "number") return undefined;
   const { name } = column;
@@ -247,7 +250,7 @@ function counted(column: Column): TimeChoice | undefined {
   return unit === undefined ? undefined : make(`elapsed-${unit}`);
 }
 
-/** Times go one way nearly always; a counter of bytes that happens to look like a date does so, too, but has a name. */
+/** Whether values mostly move in one direction. A byte counter may too, but its name identifies it. */
 function isSteady(cells: readonly string[]): boolean {
   const values = cells.map((cell) => Number(cell.replace(/[TZ]/g, "").replace(",", ".")));
   const up = values.filter((value, at) => at > 0 && value > values[at - 1]!).length;
@@ -280,7 +283,7 @@ function unitOf(word: string): ElapsedUnit | undefined {
   return UNITS.find(([, spelling]) => spelling.test(word.trim()))?.[0];
 }
 
-/** The unit of elapsed time that a name tells: "Time (min)", "t/s", "uptime_ms", "millis". */
+/** Extracts the unit of elapsed time from a heading: "Time (min)", "t/s", "uptime_ms", "millis". */
 function elapsedUnit(name: string): ElapsedUnit | undefined {
   if (/^x_value$/i.test(name)) return "s"; // LabVIEW's measurement files
   const alone = /^(?:millis|micros|seconds|minutes|hours|days|secs)$/i.test(name) ? unitOf(name) : undefined;
@@ -291,7 +294,7 @@ function elapsedUnit(name: string): ElapsedUnit | undefined {
   return alone ?? unitOf(unit);
 }
 
-/** Names for a message. */
+/** Formats names as a truncated list for a message. */
 export function shortList(names: readonly string[], most = 12): string {
   const shown = names.slice(0, most).join(", ");
   return names.length > most ? `${shown} and ${names.length - most} more` : shown;

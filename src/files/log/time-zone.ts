@@ -1,12 +1,12 @@
-/** Offsets of a time zone as the settled description of a log lists them. */
+/** Resolves time zones to the UTC offsets listed in a log's format settings. */
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 import { timestampText, zoneOffsetS } from "../table/timestamp.ts";
 import { LogError, quotedCells } from "./log-error.ts";
 
 /**
- * The offsets of a zone between two instants (µs since 1970), one entry for each change of clocks.
- * @param zone "+01:00", or a name of the IANA time zone database, "Europe/Berlin"
- * @throws LogError for a zone that is not known
+ * Lists a zone's offsets between two instants (µs since 1970), one entry per clock change.
+ * @param zone "+01:00", or an IANA name such as "Europe/Berlin"
+ * @throws LogError for an unknown zone
  */
 export function offsetsBetween(zone: string, fromUs: number, toUs: number): readonly string[] {
   const fixed = /^(?:utc|gmt)?\s*[+\u2212-]|^(?:z|utc|gmt)$/i.test(zone) ? zoneOffsetS(zone) : undefined;
@@ -26,7 +26,7 @@ export function offsetsBetween(zone: string, fromUs: number, toUs: number): read
   return entries;
 }
 
-/** Gives seconds east of Greenwich at an instant. */
+/** Creates a lookup from instant to UTC offset in seconds. */
 function offsetReader(zone: string): (us: number) => number {
   let format: Intl.DateTimeFormat;
   try {
@@ -41,20 +41,20 @@ function offsetReader(zone: string): (us: number) => number {
   };
 }
 
-/** "+01:00" */
+/** Formats a UTC offset as "+01:00". */
 export function offsetText(offsetS: number): string {
   const minutes = Math.round(Math.abs(offsetS) / 60);
   const two = (number: number) => String(number).padStart(2, "0");
   return `${offsetS < 0 ? "-" : "+"}${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`;
 }
 
-/** Zones with two names, one for each half of the year, as the IANA database calls them. */
+/** IANA names for pairs of standard and summer time abbreviations. */
 const PAIRS: { readonly [name: string]: string } = {
   ...{ "cet/cest": "CET", "gmt/bst": "Europe/London", "eet/eest": "EET" },
   ...{ "est/edt": "EST5EDT", "cst/cdt": "CST6CDT", "mst/mdt": "MST7MDT", "pst/pdt": "PST8PDT" },
 };
 
-/** The zone that a column's name tells: "Date Time, GMT-07:00", "Timezone : Europe/Berlin", "Date-Time (CET)". */
+/** Extracts the zone from a heading: "Date Time, GMT-07:00", "Timezone : Europe/Berlin", "Date-Time (CET)". */
 export function zoneInName(name: string): string | undefined {
   const place = /\b(?:Africa|America|Antarctica|Asia|Atlantic|Australia|Europe|Indian|Pacific)(?:\/\w+)+/.exec(name);
   if (place !== null) return place[0];

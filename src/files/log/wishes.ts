@@ -1,13 +1,13 @@
-/** What people say of a log beside the file itself. Each settles what the file leaves open. */
+/** User options that override the detection of a log's format. */
 import type { DateOrder } from "../table/calendar.ts";
 
 export interface Wishes {
-  /** Column of the time; "Date + Time" for two; "count (ms)" says what the numbers of `count` are. */
+  /** Time column: "Date + Time" for two columns; "count (ms)" gives the unit of `count`. */
   readonly timestamp?: string | undefined;
   readonly value?: string | undefined;
-  /** Column of the nodes' names; `null`: all rows are one node's. */
+  /** Node name column; `null`: all rows belong to one node. */
   readonly node?: string | null | undefined;
-  /** Column that marks texts which matter: "incident", or "priority=high,urgent" where only some of its values do. */
+  /** Column that marks important texts: "incident", or "priority=high,urgent" to select values. */
   readonly event?: string | undefined;
   /** The quantity to read, where one column holds several; `null`: all rows are read. */
   readonly metric?: string | null | undefined;
@@ -17,5 +17,5 @@ export interface Wishes {
   readonly decimal?: "point" | "comma" | undefined;
 }
 
-/** How dates are written, by short names. */
+/** Date orders by abbreviation. */
 export const DATE_ORDERS = { dmy: "day-month-year", mdy: "month-day-year", ymd: "year-month-day" } as const;

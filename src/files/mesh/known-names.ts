@@ -1,7 +1,6 @@
-/** Names of nodes across files: one has a number for a node, and another also what its owner calls it. */
 import type { Mesh } from "../site/mesh.ts";
 
-/** The mesh with the names that another file gives to its nodes. */
+/** Renames a mesh's nodes using the names from another file, matched by name or alias. */
 export function withNamesOf({ nodes }: Mesh, mesh: Mesh): Mesh {
   const names = new Map(nodes.flatMap(({ name, ids = [] }) => ids.map((id) => [id, name] as const)));
   for (const { name } of nodes) names.set(name, name);

@@ -1,18 +1,18 @@
-/** Reads a mesh from whatever kind of file its owner has. */
+/** Parses a mesh from any supported file format. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { Mesh, MeshLink, MeshNode } from "../site/mesh.ts";
 import { MESH_KINDS } from "./mesh-kinds.ts";
 import { MeshText } from "./mesh-text.ts";
 
 export interface KnownMesh extends Mesh {
-  /** What kind of file it is from. */
+  /** Name of the file format. */
   readonly kind: string;
 }
 
 /**
- * Nodes have distinct names, and links name them by these.
- * @returns `undefined` where the text is of no known kind
- * @throws SettingError where it is of one, and cannot be used
+ * Parses a mesh. Node names are made unique, and links refer to them.
+ * @returns `undefined` if the format is not recognised
+ * @throws SettingError if it is recognised but the content is invalid
  */
 export function meshIn(text: string): KnownMesh | undefined {
   const file = new MeshText(text);
@@ -45,7 +45,7 @@ function named({ nodes, links, linksOf }: Mesh): Mesh {
   };
 }
 
-/** Two nodes of one name are told apart by an id of theirs. */
+/** Appends an id to duplicate node names. */
 function withNames(nodes: readonly MeshNode[]): readonly MeshNode[] {
   const counts = new Map<string, number>();
   for (const { name } of nodes) counts.set(name, (counts.get(name) ?? 0) + 1);

@@ -1,4 +1,4 @@
-/** The kinds of files in which people have their meshes. A new one needs a file in `kinds/`, an example in its test, and a line here. */
+/** Supported formats. A new one needs a reader, an example in its test, and a line here. */
 import { cooja } from "./kinds/cooja.ts";
 import { k7 } from "./kinds/k7.ts";
 import { gpx, kml } from "./kinds/map-points.ts";

@@ -1,12 +1,12 @@
-/** The text of a file that may describe a mesh, parsed once for all kinds that look at it. */
+/** The interface and helpers of mesh file readers. `MeshText` caches the parsed JSON or XML for all of them. */
 import type { Place } from "../site/mesh.ts";
 import { jsonIn } from "../table/json-records.ts";
 import { type XmlElement, xmlIn } from "./xml.ts";
 
-/** Keys of which each kind of JSON with a mesh has one near its beginning: logs may be long, and are not parsed to look. */
+/** Every JSON mesh format has one of these keys near its start. Checking first avoids parsing long logs. */
 const KEYS = /"(?:nodes|neighbors|adv_name|adv_lat|ieee|hwModel)"/u;
 const BEGINNING = 100_000;
-/** JSON, or JSON behind the topic that `mosquitto_sub -v` prints in front of it. */
+/** JSON, optionally after the topic printed by `mosquitto_sub -v`. */
 const BEGINS = /^\s*(?:[^\s{["]+\s+)?[[{]/u;
 
 export class MeshText {
@@ -18,7 +18,7 @@ export class MeshText {
     this.text = text.replace(/^\uFEFF/u, "");
   }
 
-  /** The JSON that the file is: one value, or a list of those on its lines; `undefined` where it is none. */
+  /** The file as JSON: one value, or a list for JSON lines; `undefined` if it is not JSON. */
   get json(): unknown {
     this.#json ??= { value: this.#mayBeJson() ? (jsonIn(this.text) ?? lines(this.text)) : undefined };
     return this.#json.value;
@@ -28,13 +28,13 @@ export class MeshText {
     return BEGINS.test(this.text) && KEYS.test(this.text.slice(0, BEGINNING));
   }
 
-  /** The JSON objects of the file: those of a list or of its lines, or the only one. */
+  /** The file's top-level JSON objects. */
   get objects(): readonly JsonObject[] {
     const { json } = this;
     return (Array.isArray(json) ? json : [json]).filter(isObject);
   }
 
-  /** The outermost element of the XML that the file is; `undefined` where it is none. */
+  /** The root element; `undefined` if the file is not XML. */
   get xml(): XmlElement | undefined {
     this.#xml ??= { root: xmlIn(this.text) };
     return this.#xml.root;
@@ -49,7 +49,7 @@ export function isObject(value: unknown): value is JsonObject {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-/** Of each line what begins with a bracket; `undefined` where any has no JSON there. */
+/** Parses each line from its first bracket; `undefined` if any line fails. */
 function lines(text: string): unknown {
   const written = text.split(/\r\n|\r|\n/u).filter((line) => line.trim() !== "");
   const values = written.map((line) => jsonIn(line.slice(Math.max(0, line.search(/[[{]/u)))));
@@ -57,13 +57,13 @@ function lines(text: string): unknown {
   return values.length === 1 ? values[0] : values;
 }
 
-/** A part of a text, from a mark up to the end of the JSON object that follows it; `undefined` where none does. */
+/** Parses the first JSON object after a marker; `undefined` if there is none. */
 export function objectAfter(text: string, mark: RegExp): JsonObject | undefined {
   const found = mark.exec(text);
   const start = found === null ? -1 : text.indexOf("{", found.index);
   if (start < 0) return undefined;
   let depth = 0;
-  // Braces within texts are none.
+  // Skip braces inside strings.
   for (const { 0: sign, index } of text.slice(start).matchAll(/"(?:[^"\\]|\\.)*"|[{}]/gsu)) {
     depth += sign === "{" ? 1 : sign === "}" ? -1 : 0;
     if (depth > 0) continue;
@@ -73,7 +73,10 @@ export function objectAfter(text: string, mark: RegExp): JsonObject | undefined 
   return undefined;
 }
 
-/** A place in degrees; `undefined` where they are no numbers. @param parts of a degree in which they are counted */
+/**
+ * Builds a geographic position; `undefined` if the coordinates are not numbers.
+ * @param parts units per degree
+ */
 export function placeAt(latitude: unknown, longitude: unknown, altitude?: unknown, parts = 1): Place | undefined {
   if (typeof latitude !== "number" || typeof longitude !== "number") return undefined;
   const heightM = typeof altitude === "number" ? altitude : undefined;

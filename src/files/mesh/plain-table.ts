@@ -1,8 +1,8 @@
-/** A mesh as the plain table that simulated topologies and placements read: rows of links, and rows of places. */
+/** Writes a mesh as the CSV read by file topologies and placements: link rows, then position rows. */
 import type { Mesh, MeshLink, MeshNode } from "../site/mesh.ts";
 import type { QualityKind } from "../site/quality.ts";
 
-/** Names of columns, as `neighbour-table.ts` and `place-table.ts` know them. */
+/** Headings recognised by `neighbour-table.ts` and `place-table.ts`. */
 const LINK_COLUMNS = ["node", "neighbour"] as const;
 const PLACE_COLUMNS = { geographic: ["latitude", "longitude", "altitude"], plane: ["y", "x", "z"] } as const;
 
@@ -22,7 +22,7 @@ export function plainTable({ nodes, links }: Mesh): string {
   return [columns, ...rows].map((cells) => cells.map(quotedCell).join(",")).join("\n");
 }
 
-/** What says most often how good a link is. */
+/** The most frequent link metric. */
 function commonKind(links: readonly MeshLink[]): QualityKind {
   const counts = { snr: 0, rssi: 0, loss: 0 };
   for (const { quality } of links) counts[quality!.kind]++;
@@ -38,7 +38,7 @@ function placeRow({ name, place }: MeshNode): readonly string[] {
   return [name, String(y), String(x), heightM === undefined ? "" : String(heightM)];
 }
 
-/** As of RFC 4180. A name that begins with # would be a comment. */
+/** RFC 4180 quoting. Also quotes #, which would start a comment. */
 function quotedCell(cell: string): string {
   return /[",\r\n#]|^\s|\s$/u.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }

@@ -1,4 +1,4 @@
-/** What this project uses of saxen, which comes without types. */
+/** Types for the parts of saxen used here; the package ships none. */
 declare module "saxen" {
   type Decode = (text: string) => string;
 

@@ -1,11 +1,11 @@
-/** XML as a tree of its elements. */
+/** Parses XML into an element tree. */
 import { Parser } from "saxen";
 
 export interface XmlElement {
-  /** Without the prefix of its name space. */
+  /** Without the namespace prefix. */
   readonly name: string;
   readonly attributes: { readonly [name: string]: string };
-  /** The text directly inside, without blanks around it. */
+  /** The element's own text, trimmed. */
   readonly text: string;
   readonly children: readonly XmlElement[];
 }
@@ -15,7 +15,7 @@ interface Open extends XmlElement {
   readonly children: Open[];
 }
 
-/** The outermost element; `undefined` where the text is no XML. */
+/** Returns the root element; `undefined` if the text is not XML. */
 export function xmlIn(text: string): XmlElement | undefined {
   if (!/^\s*</u.test(text)) return undefined;
   const root: Open = { name: "", attributes: {}, text: "", children: [] };
@@ -49,7 +49,7 @@ export function localName(name: string): string {
   return name.slice(name.indexOf(":") + 1);
 }
 
-/** All elements of this name, at any depth, in the order of the text. */
+/** Finds all elements with this name, at any depth, in document order. */
 export function elementsOf(element: XmlElement | undefined, name: string): readonly XmlElement[] {
   const found: XmlElement[] = [];
   const rest = element === undefined ? [] : [element];
@@ -60,7 +60,7 @@ export function elementsOf(element: XmlElement | undefined, name: string): reado
   return found;
 }
 
-/** The text of the first child of this name; "" where there is none. */
+/** Returns the text of the first child with this name, or "". */
 export function textIn({ children }: XmlElement, name: string): string {
   return children.find((child) => child.name === name)?.text ?? "";
 }

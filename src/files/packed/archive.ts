@@ -1,4 +1,4 @@
-/** The files in a zip archive. */
+/** Lists and extracts the files of a zip archive. */
 import { unzipSync } from "fflate";
 import { brokenFile } from "../log/log-error.ts";
 import { SEPARATORS, type SeparatorName } from "../table/format.ts";
@@ -8,12 +8,15 @@ import { packedKind } from "./kind.ts";
 import type { Limit } from "./limit.ts";
 import type { Part } from "./part.ts";
 
-/** From the beginning of a file, by which it is taken for a table, in bytes. */
+/** Leading bytes examined to detect a table. */
 const JUDGED = 16_384;
-/** What systems add for themselves. */
+/** System files and directories. */
 const HIDDEN = /^__MACOSX\/|(?:^|\/)\.|\/$/;
 
-/** The names of all files in it, without unpacking any. @throws LogError where it is broken, or holds too much */
+/**
+ * Lists all file names without extracting.
+ * @throws LogError if the archive is corrupt or too large
+ */
 export function namesIn(bytes: Uint8Array, name: string, limit: Limit): readonly string[] {
   const names: string[] = [];
   unzipped(bytes, name, ({ name: path, originalSize }) => {
@@ -24,7 +27,10 @@ export function namesIn(bytes: Uint8Array, name: string, limit: Limit): readonly
   return names;
 }
 
-/** All files in it that people put there; the unpacker writes no more of each than is said. @throws LogError where it is broken */
+/**
+ * Extracts all non-hidden files, each up to its declared size.
+ * @throws LogError if the archive is corrupt
+ */
 export function filesIn(bytes: Uint8Array, name: string): readonly Part<Uint8Array<ArrayBuffer>>[] {
   const files = unzipped(bytes, name, ({ name: path }) => !HIDDEN.test(path));
   return Object.entries(files).map(([path, content]) => ({ name: path, content, isTable: holdsTable(content) }));
@@ -41,7 +47,7 @@ function unzipped(bytes: Uint8Array, name: string, filter: Choose) {
   }
 }
 
-/** Tables as text, lists of objects and maps; packed files may hold one. */
+/** Accepts text tables, JSON, maps and nested packed files. */
 function holdsTable(content: Uint8Array): boolean {
   if (packedKind(content) !== undefined) return true;
   const head = new TextDecoder().decode(content.subarray(0, JUDGED)).replaceAll("\0", "");

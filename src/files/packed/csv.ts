@@ -1,7 +1,7 @@
-/** Writes a table as CSV, as of RFC 4180, in pieces of UTF-8. */
+/** Writes a table as RFC 4180 CSV, in UTF-8 chunks. */
 import type { Limit } from "./limit.ts";
 
-/** Characters of a piece. */
+/** In characters. */
 const PIECE = 2 ** 20;
 const NEEDS_QUOTES = /[",\r\n]|^\s|\s$/;
 
@@ -15,7 +15,7 @@ export class CsvWriter {
     this.#limit = limit;
   }
 
-  /** @throws LogError where the text grows too long */
+  /** @throws LogError if the size limit is exceeded */
   row(cells: readonly string[]): void {
     let line = "";
     for (const [at, cell] of cells.entries()) line += at === 0 ? quoted(cell) : `,${quoted(cell)}`;

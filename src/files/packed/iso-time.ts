@@ -1,4 +1,4 @@
-/** Instants as ISO 8601 texts, many at a time. */
+/** Fast ISO 8601 formatting for bulk conversion. */
 
 export const DAY_MS = 86_400_000;
 const TWO_DIGITS = Array.from({ length: 100 }, (_, number) => String(number).padStart(2, "0"));
@@ -6,7 +6,7 @@ const TWO_DIGITS = Array.from({ length: 100 }, (_, number) => String(number).pad
 let lastDay = Number.NaN;
 let lastDate = "";
 
-/** Like "2026-03-14". @param day counted from 1970-01-01 */
+/** Formats days since 1970-01-01 as "2026-03-14". */
 export function isoDate(day: number): string {
   if (day !== lastDay) {
     lastDate = new Date(day * DAY_MS).toISOString().replace(/T.*/, "");
@@ -15,7 +15,10 @@ export function isoDate(day: number): string {
   return lastDate;
 }
 
-/** Like "13:00:00", with a fraction where there is one. @param ms since midnight @param beyondMs digits that follow these of the ms */
+/**
+ * Formats ms since midnight as "13:00:00", with a fraction if non-zero.
+ * @param subMs digits after the milliseconds
+ */
 export function isoClock(ms: number, beyondMs = ""): string {
   const second = Math.floor(ms / 1000);
   const hour = Math.floor(second / 3600);
@@ -24,7 +27,10 @@ export function isoClock(ms: number, beyondMs = ""): string {
   return `${clock}.${`${String(ms % 1000).padStart(3, "0")}${beyondMs}`.replace(/0+$/, "")}`;
 }
 
-/** Like "2026-03-14T13:00:00", without a zone. @param ms since 1970 @param beyondMs as above */
+/**
+ * Formats ms since 1970 as "2026-03-14T13:00:00", without a zone.
+ * @param subMs digits after the milliseconds
+ */
 export function isoTime(ms: number, beyondMs = ""): string {
   const day = Math.floor(ms / DAY_MS);
   return `${isoDate(day)}T${isoClock(ms - day * DAY_MS, beyondMs)}`;

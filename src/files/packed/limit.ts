@@ -1,22 +1,22 @@
-/** How much text a packed file may hold: some bytes can unpack to more than a machine has. */
+/** Limits the unpacked size of a file, since a small file can expand beyond available memory. */
 import { LogError } from "../log/log-error.ts";
 
-/** Own choice: a year of one-second readings with a time and two numbers has 1.2 GB. */
+/** Our choice: a year of one-second readings with a time and two numbers is 1.2 GB. */
 const MOST_BYTES = 2e9;
 
-/** Counts what is unpacked. */
+/** Counts unpacked bytes against a limit. */
 export class Limit {
   readonly #name: string;
   readonly #most: number;
   #bytes = 0;
 
-  /** @param name of the file, for the message */
+  /** @param name file name for the error message */
   constructor(name: string, most = MOST_BYTES) {
     this.#name = name;
     this.#most = most;
   }
 
-  /** @throws LogError where it is too much, together with what came before */
+  /** @throws LogError if the total exceeds the limit */
   add(bytes: number): void {
     this.#bytes += bytes;
     if (this.#bytes <= this.#most) return;
@@ -27,7 +27,7 @@ export class Limit {
     });
   }
 
-  /** Another one with the same limit, for what is packed in what was packed. */
+  /** Returns a new counter with the same limit, for nested files. */
   again(): Limit {
     return new Limit(this.#name, this.#most);
   }

@@ -1,4 +1,4 @@
-/** A Parquet file as CSV text. */
+/** Converts a Parquet file to CSV. */
 import { type Compressors, type FileMetaData, type ParquetParsers, parquetMetadata, parquetScan } from "hyparquet";
 import { brokenFile } from "../log/log-error.ts";
 import { CsvWriter } from "./csv.ts";
@@ -8,10 +8,10 @@ import type { Limit } from "./limit.ts";
 type Element = FileMetaData["schema"][number];
 type Write = (cell: unknown) => string;
 
-/** Rows that are held as values at a time. */
+/** Rows decoded at a time. */
 const ROWS = 131_072;
 
-/** Times keep all their digits; a zone is added by column. */
+/** Timestamps keep full precision; the zone is added per column. */
 const PARSERS: Partial<ParquetParsers> = {
   timestampFromMilliseconds: (ms) => isoTime(Number(ms)),
   timestampFromMicroseconds: (us) => timeWith(us, 1000n, 3),
@@ -19,7 +19,10 @@ const PARSERS: Partial<ParquetParsers> = {
   dateFromDays: isoDate,
 };
 
-/** @throws LogError where it is none, or is broken */
+/**
+ * Converts a Parquet file to chunks of CSV.
+ * @throws LogError if it is not valid Parquet
+ */
 export async function parquetText(
   bytes: Uint8Array<ArrayBuffer>,
   { name, limit, compressors }: { readonly name: string; readonly limit: Limit; readonly compressors: Compressors },
@@ -57,7 +60,7 @@ interface Column {
   readonly write: Write;
 }
 
-/** Those at the top: what is inside them comes as JSON. */
+/** Nested values are written as JSON. */
 function columnsOf({ schema }: FileMetaData): readonly Column[] {
   const columns: Column[] = [];
   let at = 1;
@@ -91,7 +94,7 @@ function written(cell: unknown, write: Write): string {
     : write(cell);
 }
 
-/** A number of single precision with the digits that tell it from others, not those of its double. */
+/** Formats a float32 with the fewest digits that round-trip. */
 function shortest(cell: unknown): string {
   const number = cell as number;
   for (let digits = 6; digits < 9; digits++) {

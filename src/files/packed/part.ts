@@ -1,4 +1,4 @@
-/** Which table of a file with several is meant. */
+/** Selects a table from an archive or workbook that holds several. */
 import { LogError, type LogTrouble, quotedCells } from "../log/log-error.ts";
 import { shortList } from "../log/time-column.ts";
 
@@ -6,22 +6,21 @@ import { shortList } from "../log/time-column.ts";
 export interface Part<Content> {
   readonly name: string;
   readonly content: Content;
-  /** Whether it seems to hold one. */
+  /** Whether it appears to hold a table. */
   readonly isTable: boolean;
 }
 
-/** What somebody wants of a file. */
 export interface Wanted {
-  /** Of the file, for messages. */
+  /** File name, for messages. */
   readonly name: string;
-  /** As written behind the file's name and "#". */
+  /** The text after "#" in the path. */
   readonly part: string | undefined;
   readonly kind: "file" | "sheet";
 }
 
-/** There are several, and nobody said which. */
+/** Thrown if a file has several parts and none was specified. */
 export class PartError extends LogError {
-  /** As they can be named. */
+  /** The names to choose from. */
   readonly parts: readonly string[];
 
   constructor(parts: readonly string[], trouble: LogTrouble) {
@@ -30,7 +29,10 @@ export class PartError extends LogError {
   }
 }
 
-/** The part that is named, or the only table. @throws LogError where there is none, or more than one */
+/**
+ * Returns the named part, or the only table.
+ * @throws LogError if there is no match or the choice is ambiguous
+ */
 export function partOf<Content>(parts: readonly Part<Content>[], { name, part, kind }: Wanted): Part<Content> {
   const tables = parts.filter(({ isTable }) => isTable);
   const shown = (tables.length > 0 ? tables : parts).map((one) => one.name);
@@ -49,5 +51,4 @@ export function partOf<Content>(parts: readonly Part<Content>[], { name, part, k
   throw part === undefined ? new PartError(shown, trouble) : new LogError(trouble);
 }
 
-/** Names that are listed at most. */
 const MOST = 10;

@@ -1,17 +1,19 @@
-/** The cells of a workbook's sheet. */
 import { Parser } from "saxen";
 import { localName } from "../mesh/xml.ts";
 import { DAY_MS } from "./iso-time.ts";
 import type { WorkbookParts } from "./workbook-parts.ts";
 
-/** A text or number as written; a date in ms since 1970, without a zone. */
+/** A string for text and numbers; a number for dates, in ms since 1970 without a zone. */
 export type SheetCell = string | number;
 
-/** 1970-01-01 as spreadsheets count days, from 1899-12-30 on, or from 1904-01-01. */
+/** 1970-01-01 as a spreadsheet serial day, counted from 1899-12-30 or from 1904-01-01. */
 const EPOCH_DAY = 25_569;
 const EPOCH_DAY_1904 = 24_107;
 
-/** Rows that hold anything; empty cells are "". @throws Error where the XML is broken */
+/**
+ * Parses a sheet's non-empty rows; empty cells are "".
+ * @throws Error for malformed XML
+ */
 export function sheetRows(xml: string, parts: WorkbookParts): readonly (readonly SheetCell[])[] {
   const rows: SheetCell[][] = [];
   let row: SheetCell[] = [];
@@ -63,12 +65,12 @@ function cellOf(
   if (type !== "n") return text;
   const number = Number(text);
   if (style === "" || !isDateStyle[Number(style)]) return String(number);
-  // Times of day have no date: they count from the first day on, whichever that is.
+  // Times of day have no date, so they use the same epoch in both date systems.
   const epochDay = isFrom1904 && number >= 1 ? EPOCH_DAY_1904 : EPOCH_DAY;
   return Math.round((number - epochDay) * DAY_MS);
 }
 
-/** Of "AB12": 27. */
+/** "AB12" → 27. */
 function columnIn(place: string): number {
   let column = 0;
   for (let at = 0; at < place.length; at++) {

@@ -1,4 +1,4 @@
-/** The text in a packed file: gzip, zip, a workbook, Parquet, and these in one another. Each has libraries that others do not need. */
+/** Extracts the text from gzip, zip, .xlsx and Parquet files, which may be nested. Each format's libraries load on demand. */
 import type { Compressors } from "hyparquet";
 import { brokenFile, LogError } from "../log/log-error.ts";
 import { packedKind } from "./kind.ts";
@@ -7,31 +7,34 @@ import { partOf } from "./part.ts";
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
-/** What a machine unpacks with. */
+/** Platform-specific decompressors. */
 export interface Unpackers {
-  /** In pieces, so that it can be ended. @throws Error where the bytes are broken */
+  /**
+   * Streams chunks, so that it can be aborted.
+   * @throws Error for corrupt input
+   */
   readonly gunzip: (bytes: Bytes) => AsyncIterable<Bytes>;
-  /** Of Parquet files' pages. */
+  /** Codecs for Parquet pages. */
   readonly compressors: () => Promise<Compressors>;
 }
 
-/** A file, and what is wanted of it. */
+/** A packed file and the part to extract. */
 export interface PackedFile {
   readonly bytes: Bytes;
   /** For messages. */
   readonly name: string;
-  /** The file in an archive, or the sheet, where there are several; sheets in archives as `book.xlsx#Sheet2`. */
+  /** Selects a file in an archive or a sheet; `book.xlsx#Sheet2` for a sheet in an archive. */
   readonly part?: string | undefined;
-  /** Most text that may come out, in bytes. */
+  /** Maximum unpacked size in bytes. */
   readonly most?: number | undefined;
 }
 
-/** Packed files in one another: a workbook in a zip archive that was sent as gzip. */
+/** Nesting limit; allows a workbook in a zip archive in gzip. */
 const DEEPEST = 3;
 
 /**
- * The text in pieces, in whatever encoding it was; tables as CSV in UTF-8.
- * @throws LogError where it is broken, holds too much, or leaves open which table is meant
+ * Unpacks a file to chunks of text in its original encoding; binary tables become UTF-8 CSV.
+ * @throws LogError if the file is corrupt or too large, or the table is ambiguous
  */
 export async function unpacked(file: PackedFile, unpackers: Unpackers): Promise<readonly Bytes[]> {
   let pieces: readonly Bytes[] = [file.bytes];
@@ -47,7 +50,7 @@ export async function unpacked(file: PackedFile, unpackers: Unpackers): Promise<
 
 interface Inside {
   readonly pieces: readonly Bytes[];
-  /** What is wanted of these. */
+  /** The part selector for the next layer. */
   readonly part: string | undefined;
 }
 

@@ -1,7 +1,7 @@
-/** What a workbook (.xlsx) says of its sheets and styles, and the texts that cells share (ECMA-376, part 1, chapter 18). */
+/** Workbook metadata: sheets, styles and shared strings (ECMA-376, part 1, chapter 18). */
 import { elementsOf, type XmlElement, xmlIn } from "../mesh/xml.ts";
 
-/** A sheet, and the path of its file in the workbook. */
+/** A sheet's name and its path inside the workbook. */
 export interface SheetPlace {
   readonly name: string;
   readonly path: string;
@@ -10,13 +10,13 @@ export interface SheetPlace {
 export interface WorkbookParts {
   readonly sheets: readonly SheetPlace[];
   readonly sharedTexts: readonly string[];
-  /** By the number of a cell's style. */
+  /** By style index. */
   readonly isDateStyle: readonly boolean[];
-  /** Whether days are counted from 1904 on, as old programs for the Macintosh did. */
+  /** Whether days count from 1904, as in old Macintosh programs. */
   readonly isFrom1904: boolean;
 }
 
-/** Formats of dates and times that have numbers only: 18.8.30, and what East Asian programs add. */
+/** IDs of built-in date and time formats: 18.8.30, plus the East Asian ones. */
 const DATE_FORMATS: readonly (readonly [from: number, to: number])[] = [
   [14, 22],
   [27, 36],
@@ -24,7 +24,10 @@ const DATE_FORMATS: readonly (readonly [from: number, to: number])[] = [
   [50, 58],
 ];
 
-/** @param textOf a file in the workbook; "" where there is none */
+/**
+ * Parses the workbook metadata.
+ * @param textOf returns a file of the workbook, or "" if missing
+ */
 export function workbookParts(textOf: (path: string) => string): WorkbookParts {
   const read = (path: string) => xmlIn(textOf(path));
   const book = read("xl/workbook.xml");
@@ -48,7 +51,7 @@ export function workbookParts(textOf: (path: string) => string): WorkbookParts {
   };
 }
 
-/** Of all runs, without the readings of Japanese words. */
+/** Joins all runs, omitting Japanese phonetic guides. */
 function textIn({ children }: XmlElement): string {
   return children.map((child) => (child.name === "t" ? child.text : child.name === "r" ? textIn(child) : "")).join("");
 }
@@ -65,7 +68,7 @@ function dateStyles(styles: XmlElement | undefined): readonly boolean[] {
   });
 }
 
-/** Whether letters of dates or times stand in a format such as `[$-407]dd.mm.yyyy "Uhr"`, beside texts, colours and languages. */
+/** Whether a format such as `[$-407]dd.mm.yyyy "Uhr"` has date or time letters outside literals, colours and locales. */
 function isDateCode(code: string): boolean {
   const letters = code.replace(/"[^"]*"|\\.|_./g, "").replace(/\[(?![hms]+\])[^\]]*\]/gi, "");
   return /[dmyhs]/i.test(letters);

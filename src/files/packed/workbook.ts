@@ -1,4 +1,4 @@
-/** A sheet of a workbook (.xlsx) as CSV text. */
+/** Parses a workbook (.xlsx) and converts one sheet to CSV. */
 import { unzipSync } from "fflate";
 import { brokenFile } from "../log/log-error.ts";
 import { CsvWriter } from "./csv.ts";
@@ -8,14 +8,17 @@ import { type Part, partOf } from "./part.ts";
 import { type SheetCell, sheetRows } from "./sheet-rows.ts";
 import { workbookParts } from "./workbook-parts.ts";
 
-/** Spreadsheets count times of day and elapsed times from this day on. */
+/** Spreadsheet epoch for times of day and elapsed times. */
 const ZERO_MS = Date.UTC(1899, 11, 30);
-/** No log has dates before: these are times alone. Own choice. */
+/** Earlier values are taken as times without a date. Our choice. */
 const FIRST_MS = Date.UTC(1903, 0, 1);
 
 type Rows = readonly (readonly SheetCell[])[];
 
-/** @throws LogError where it is broken, or leaves open which sheet */
+/**
+ * Converts a sheet to chunks of CSV.
+ * @throws LogError if the workbook is corrupt or the sheet is ambiguous
+ */
 export function workbookText(
   bytes: Uint8Array,
   { name, part, limit }: { readonly name: string; readonly part: string | undefined; readonly limit: Limit },
@@ -50,7 +53,7 @@ function sheetsOf(bytes: Uint8Array, name: string): readonly Part<Rows>[] {
 
 type WriteDate = (ms: number) => string;
 
-/** Days alone where a column has no others: the time may have a column of its own. */
+/** Writes dates only if the column has no times; those may be in another column. */
 function dateWriter(rows: Rows, column: number): WriteDate {
   const isDay = rows.every((row) => typeof row[column] !== "number" || row[column] % DAY_MS === 0);
   return (ms) => {

@@ -1,52 +1,52 @@
-/** A column of a log that says what a row is about, where it is about anything that matters. */
+/** Parses a log's event column, which labels the rows that belong to an incident. */
 import type { Window } from "../../../sim/base/window.ts";
 import type { Recording } from "./recording.ts";
 
-/** Cells that say that a row is about nothing that matters; the last ones are the lowest severities of syslog (RFC 5424 §6.2.1). */
+/** Cells that mean "no event". The last ones are syslog's lowest severities (RFC 5424 §6.2.1). */
 const NOTHING = /^(?:|0|-|no|none|false|normal|ok|notice|info|information|informational|debug)$/i;
 
 /**
- * Cells that say no more than that something is wrong, or how badly: all severities of RFC 5424 above notice, and plain words, own
- * choice. Any other names what is wrong, such as a number of the incident.
+ * Cells that give only a flag or severity: RFC 5424's levels above notice, and common words (our choice). Any other value identifies an
+ * incident.
  */
 const GRADES =
   /^(?:1|x|yes|true|emergency|emerg|panic|alert|critical|crit|error|err|warning|warn|alarm|fault|failure|urgent|severe|high|medium|low|major|minor|hoch|mittel|niedrig|warnung|fehler|störung)$/i;
-/** After this long a grade means another event. Own choice: machines that report every hour go on about the same. */
+/** After this gap, the same severity starts a new event. Our choice: hourly reports continue one event. */
 const PAUSE_US = 2 * 3600e6;
 
-/** Whether a cell says that nothing is wrong. */
+/** Whether a cell means "no event". */
 export function isNothing(cell: string): boolean {
   return NOTHING.test(cell);
 }
 
-/** Whether a cell says how bad something is, and no more. */
+/** Whether a cell is only a flag or severity. */
 export function isGrade(cell: string): boolean {
   return GRADES.test(cell);
 }
 
 export class EventColumn {
-  /** The cells that count, in small letters; `undefined`: all but those that say nothing. */
+  /** Lower-case values that mark events; `undefined`: all but the "no event" values. */
   readonly #counting: ReadonlySet<string> | undefined;
   readonly #subjects = new Map<string, number>([["", 0]]);
   readonly #names = [""];
-  /** By subject that a pause has made of another, that one. */
+  /** Maps each subject split off by a gap to its original. */
   readonly #originals = new Map<number, number>();
-  /** By line of the file; lines about nothing are left out. */
+  /** Subject by line, for lines with an event. */
   readonly #byLine = new Map<number, number>();
 
-  /** @param values the cells that count, such as "high"; left out: all but those that say that nothing is wrong */
+  /** @param values the values that mark events, such as "high"; by default all but the "no event" values */
   constructor(values?: readonly string[]) {
     this.#counting = values && new Set(values.map((value) => value.toLowerCase()));
   }
 
-  /** Takes a row's cell up. @returns the subject's number, 0 for nothing */
+  /** Records a row's cell and returns its subject number, 0 for no event. */
   take(cell: string, line: number): number {
     const subject = this.#numberOf(cell);
     if (subject > 0) this.#byLine.set(line, subject);
     return subject;
   }
 
-  /** What each sample of a recording is about: the same only while it is one event. */
+  /** Returns each sample's subject. Consecutive samples share one only within the same event. */
   subjectsOf({ lines, timesUs }: Recording): Uint32Array {
     const subjects = Uint32Array.from(lines, (line) => this.#byLine.get(line) ?? 0);
     for (let k = 1; k < subjects.length; k++) {
@@ -60,7 +60,7 @@ export class EventColumn {
 
   readonly nameOf = (subject: number): string => this.#names[subject] ?? "";
 
-  /** The subject that {@link take} gave to a cell with the same name. */
+  /** The subject that {@link take} assigned to the same name. */
   originalOf(subject: number): number {
     return this.#originals.get(subject) ?? subject;
   }
@@ -71,7 +71,7 @@ export class EventColumn {
     return another;
   }
 
-  /** Values that somebody lists are those of a priority, whatever its words. */
+  /** Explicitly listed values always count as severities. */
   #isGrade(cell: string): boolean {
     return this.#counting !== undefined || isGrade(cell);
   }
@@ -88,8 +88,8 @@ export class EventColumn {
 }
 
 /**
- * Samples in a row about one subject are one event. It lasts from the first to the sample after the last, or for a period after the
- * last where that is sooner. Events that touch are one window.
+ * Returns the event windows. Consecutive samples with one subject form an event, which ends at the next sample or one period after its
+ * last, whichever is earlier. Adjacent events form one window.
  */
 export function eventWindows({ timesUs }: Recording, subjects: Uint32Array, periodUs: number): Window[] {
   const windows: Window[] = [];

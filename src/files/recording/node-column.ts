@@ -1,14 +1,14 @@
-/** Finds a column that tells nodes apart in a file of which nobody said that it holds several. */
+/** Detects a column that identifies nodes when none was specified. */
 import type { Column } from "../table/columns.ts";
 
-/** A column that seems to hold the names of nodes. */
+/** A column that appears to hold node names. */
 export interface NodeColumn {
   readonly name: string;
-  /** How many different ones it holds. */
+  /** Number of distinct values. */
   readonly texts: number;
 }
 
-/** What a column of nodes' names is called, small letters and digits only. Own definition. */
+/** Common headings of a node column, in lower-case letters and digits. Our choice. */
 const USUAL_NAMES = new Set(
   [
     "node",
@@ -44,33 +44,32 @@ const USUAL_NAMES = new Set(
       "messstelle",
     ),
 );
-/** A column of more texts than this is none of names. Own definition; it bounds the memory of the search. */
+/** A column with more distinct values is ruled out. Our choice; bounds the search's memory. */
 const MOST_TEXTS = 1000;
-/** One in so many rows late: the file's times are out of order; of these one in so many left: a column explains it. */
+/** A file is out of order if over 1 in this many rows is late. A column explains that if at most 1 in this many of them stays late. */
 const ONE_IN = 10;
 
-/** Steps that differ by less than this share of the longer one are even. Own choice: clocks of cheap nodes, and retries. */
+/** Steps are even if they differ by less than this share of the longer. Our choice: allows for cheap clocks and retries. */
 const EVEN = 0.2;
 
-/** What is known of one column. */
+/** Statistics of one column. */
 interface Candidate extends Column {
-  /** The latest time of each text. */
+  /** Latest time per value. */
   readonly newestUs: Map<string, number>;
-  /** The time from the row before with the same text. */
+  /** Latest time step per value. */
   readonly stepUs: Map<string, number>;
-  /** Rows as long after the last one with their text as that was after its own. */
+  /** Rows whose step matches the previous step of the same value. */
   even: number;
   last: string | undefined;
-  /** Rows that go back to a text after another. */
+  /** Rows that return to an earlier value. */
   returns: number;
-  /** Rows not later than the newest one with the same text. */
+  /** Rows not later than the newest one with the same value. */
   late: number;
 }
 
 /**
- * Looks at rows one by one. A column seems to tell nodes apart if it has at least two texts, each twice on average, and
- * is called as such columns are and its texts take turns, or the times of the file are out of order or uneven as a whole,
- * and in order or even for each of its texts.
+ * Scans rows for a node column. A candidate needs at least two values, each occurring twice on average. It qualifies if it has a usual
+ * heading and its values alternate, or if times are out of order or uneven overall but ordered or even per value.
  */
 export class NodeColumnSearch {
   #candidates: Candidate[];
@@ -78,7 +77,7 @@ export class NodeColumnSearch {
   #newestUs = Number.NEGATIVE_INFINITY;
   #late = 0;
   #stepUs = 0;
-  /** Rows that are not as long after the one before as that was after its own. */
+  /** Rows whose step differs from the previous step. */
   #uneven = 0;
 
   constructor(columns: readonly Column[]) {
@@ -111,7 +110,7 @@ export class NodeColumnSearch {
     if (isOver) this.#candidates = this.#candidates.filter(({ newestUs }) => newestUs.size <= MOST_TEXTS);
   }
 
-  /** The likeliest column: one with a usual name before others, then the first. */
+  /** The most likely column: usual headings first, then leftmost. */
   found(): NodeColumn | undefined {
     const several = this.#candidates.filter(({ newestUs: { size } }) => size >= 2 && size * 2 <= this.#rows);
     const explaining = (one: Candidate) => this.#late * ONE_IN > this.#rows && one.late * ONE_IN <= this.#late;

@@ -1,11 +1,11 @@
-/** The rows of a file as one recording a node, its times strictly rising. */
+/** Splits a file's rows into one recording per node, with strictly increasing times. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import type { TableFormat } from "../table/format.ts";
 import { LineTally } from "../table/line-tally.ts";
 import { instantUs, type Offset, offsetsOf } from "../table/zone.ts";
 import type { Rows } from "./rows.ts";
 
-/** What one node recorded, oldest first. All columns are equally long. */
+/** One node's samples, oldest first. All columns have the same length. */
 export interface Recording {
   /** µs since the file's earliest first sample; strictly rising. */
   readonly timesUs: Float64Array;
@@ -13,30 +13,30 @@ export interface Recording {
   readonly lines: Uint32Array;
 }
 
-/** All nodes' recordings and what they have in common. */
+/** The recordings of all nodes, with shared statistics. */
 export interface Recordings {
   readonly nodes: readonly Recording[];
   /** The instant of time 0, µs since the Unix epoch. */
   readonly originUs: number;
-  /** Median step from one sample of a node to the next one with a later timestamp, or spread over its timestamp (the lower of two in the middle). */
+  /** Median (lower middle) interval between a node's samples, after spreading duplicates and ignoring late samples. */
   readonly periodUs: number;
-  /** Samples whose timestamp was older than that of the sample before; they stand 1 µs after it. */
+  /** Samples with an older timestamp than the previous one; placed 1 µs after it. */
   readonly outOfOrder: LineTally;
-  /** Samples whose timestamp was that of the sample before, spread over the timestamp's resolution. */
+  /** Samples with a duplicate timestamp; spread over the timestamp resolution. */
   readonly alike: LineTally;
-  /** Samples with which elapsed time begins again; it goes on from the sample before. */
+  /** Samples where elapsed time resets; time continues from the previous sample. */
   readonly restarts: LineTally;
 }
 
-/** Timestamps are cut to one of these, µs: their resolution. Numbers and unknown forms tell seconds. */
+/** Candidate timestamp resolutions, µs. Numeric and unknown formats have at most 1 s. */
 const RESOLUTIONS_US = [1e6, 1e3];
 const CALENDAR_RESOLUTIONS_US = [86_400e6, 60e6, ...RESOLUTIONS_US];
 
 /**
- * Splits the rows by node, the oldest first, and straightens their times. Samples stamped alike are spread over what the
- * timestamps can tell apart: a second, where none has a fraction. A timestamp that is older than its predecessor's is put
- * at predecessor + 1 µs, so that file order is kept and no sample is lost. Elapsed time that begins again goes on.
- * @throws SettingError where no two timestamps differ, or most steps lead backwards (a file with the newest row first)
+ * Splits rows by node, oldest first, and makes times strictly increasing. Duplicates are spread over the timestamp resolution (1 s if none
+ * has a fraction). A late sample is placed 1 µs after its predecessor, which keeps file order and every sample. Elapsed time continues
+ * across resets.
+ * @throws SettingError if all timestamps are equal, or most steps go backwards (newest row first)
  */
 export function straighten(rows: Rows, fileName: string, format?: Written): Recordings {
   const parts = splitByNode(rows);
@@ -59,7 +59,6 @@ export function straighten(rows: Rows, fileName: string, format?: Written): Reco
   return { nodes: parts, originUs, periodUs: line.medianStepUs(), outOfOrder, alike, restarts };
 }
 
-/** What a table's format says of its times. */
 type Written = Pick<TableFormat, "order" | "time" | "zone">;
 
 function resolutionOf(timesUs: Float64Array, format: Written | undefined): number {
@@ -75,13 +74,13 @@ function toInstants(timesUs: Float64Array, offsets: readonly Offset[]): void {
   }
 }
 
-/** Makes the times of one node after another rise strictly, and counts what was in the way. */
+/** Makes each node's times strictly increasing and counts the corrections. */
 class Straightener {
   readonly outOfOrder = new LineTally();
   readonly alike = new LineTally();
   /** Samples with an older timestamp than the one before. */
   backwards = 0;
-  /** Timestamps that are later than all before them. */
+  /** Number of timestamps later than all previous ones. */
   differing = 0;
   readonly #originUs: number;
   readonly #resolutionUs: number;
@@ -96,7 +95,7 @@ class Straightener {
 
   straighten({ timesUs, lines }: Recording): void {
     let rawUs = Number.NEGATIVE_INFINITY;
-    // The newest timestamp itself: straightened times would make steps a few µs too short.
+    // Ignores late samples: their adjusted times would shorten steps by a few µs.
     let newestUs = Number.NEGATIVE_INFINITY;
     let lastUs = Number.NEGATIVE_INFINITY;
     for (let k = 0, end = 0; k < timesUs.length; k = end) {
@@ -121,13 +120,13 @@ class Straightener {
     }
   }
 
-  /** The lower of two in the middle. */
+  /** The lower median. */
   medianStepUs(): number {
     return this.#steps.subarray(0, this.#stepCount).sort()[(this.#stepCount - 1) >>> 1]!;
   }
 }
 
-/** A stable counting sort by node; without a node column the rows themselves. */
+/** Stable counting sort by node. Without a node column, returns the rows as they are. */
 function splitByNode({ timesUs, values, lines, nodes, nodeNames }: Rows): Recording[] {
   if (nodes === undefined || nodeNames === undefined) return [{ timesUs, values, lines }];
   const counts = new Uint32Array(nodeNames.length);
@@ -166,12 +165,12 @@ function withoutSteps(rowCount: number, fileName: string): SettingError {
   });
 }
 
-/** More restarts than one in so many rows are none: nodes take turns there that nobody told apart. Own choice. */
+/** More frequent resets indicate interleaved, unlabelled nodes instead. Our choice. */
 const ONE_IN = 5;
 
 /**
- * Lets the elapsed time of one node go on where it begins again, the usual step after the row before.
- * @returns the rows with which it begins again
+ * Continues a node's elapsed time across resets, one median step after the previous row.
+ * @returns the rows at which time resets
  */
 export function joinRestarts(timesUs: Float64Array): readonly number[] {
   const restarts = restartsIn(timesUs);
@@ -186,7 +185,7 @@ export function joinRestarts(timesUs: Float64Array): readonly number[] {
   return restarts;
 }
 
-/** Rows of an older time than before, of which the next one is old, too: a single old one is a late message. */
+/** Finds rows where time goes back and stays back; a single older row is just a late message. */
 function restartsIn(timesUs: Float64Array): readonly number[] {
   const restarts: number[] = [];
   let newestUs = Number.NEGATIVE_INFINITY;
@@ -200,7 +199,7 @@ function restartsIn(timesUs: Float64Array): readonly number[] {
   return restarts;
 }
 
-/** The median step forwards, the lower of two in the middle. */
+/** Lower median of the positive steps. */
 function usualStepUs(timesUs: Float64Array): number {
   const steps = timesUs.subarray(1).map((us, at) => us - timesUs[at]!);
   const forwards = steps.filter((us) => us > 0).sort();

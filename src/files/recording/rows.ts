@@ -1,4 +1,4 @@
-/** The rows of a table as columns of numbers. One pass, no object a row: memory and time stay linear in the file. */
+/** Reads a table into numeric columns in one pass, with no object per row, in linear time and memory. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 import { type ColumnNames, columnNames, type Places, placesOf } from "../table/columns.ts";
@@ -14,41 +14,40 @@ import { TIMESTAMP_FORMS } from "../table/timestamp.ts";
 import { type NodeColumn, NodeColumnSearch } from "./node-column.ts";
 import { isGood } from "./quality.ts";
 
-/** Rows of one file at most: three years of one-second readings. */
+/** Row limit per file: three years of one-second readings. */
 export const MOST_ROWS = 100_000_000;
-/** Columns of one file at most. */
 export const MOST_COLUMNS = 20_000;
 
-/** Readable rows in file order; all columns are equally long. */
+/** Readable rows in file order. All columns have the same length. */
 export interface Rows {
-  /** µs since 1970-01-01T00:00 in the file's own zone, as the file says. */
+  /** µs since 1970-01-01T00:00 in the file's own time zone. */
   readonly timesUs: Float64Array;
   readonly values: Float64Array;
-  /** The line of the file that a row ends on, from 1. */
+  /** 1-based line on which each row ends. */
   readonly lines: Uint32Array;
-  /** Index into `nodeNames`, or `undefined` where the file does not tell nodes apart. */
+  /** Index into `nodeNames`; `undefined` if the file does not distinguish nodes. */
   readonly nodes: Uint32Array | undefined;
   readonly nodeNames: readonly string[] | undefined;
-  /** A column that seems to tell nodes apart though nobody named one, or `undefined`. */
+  /** A column that appears to identify nodes, if none was specified. */
   readonly likelyNodeColumn: NodeColumn | undefined;
-  /** Rows left out, because their time, value or node could not be read. */
+  /** Rows skipped because their time, value or node was unreadable. */
   readonly skipped: LineTally;
-  /** Those of them that say that there is no reading. */
+  /** Number of skipped rows that mark a missing reading. */
   readonly emptyCount: number;
 }
 
 /**
- * The number that a cell stands for, NaN where it is empty.
- * @param event the cell of the event's column; "" where there is none
- * @param quantities the cells of further quantities
+ * Converts a cell to a number; NaN if it is empty.
+ * @param event the event cell, or ""
+ * @param quantities the cells of additional quantities
  */
 export type CellReader = (cell: string, event: string, line: number, quantities: readonly string[]) => number;
 
 /**
  * Reads a whole file.
- * @param format how it is written; left out: as {@link defaultFormat} says
- * @param readCell for values that are no numbers
- * @throws SettingError for missing columns, malformed quoting, or where more than half of the rows are unreadable
+ * @param format defaults to {@link defaultFormat}
+ * @param readCell parser for non-numeric values
+ * @throws SettingError for missing columns, malformed quoting, or if over half of the rows are unreadable
  */
 export function readRows(
   pieces: Pieces,
@@ -76,7 +75,7 @@ export function readRows(
   return reader.finish(fileName);
 }
 
-/** What is wrong with a row, to name the first of its kind. */
+/** An unreadable row, for the error message. */
 interface Unreadable {
   readonly setting: "timestamp" | "value" | "node";
   readonly cell: string;
@@ -143,7 +142,7 @@ class RowReader {
     } else for (const { name, index } of values) this.#takeReading(cells, index, timeUs, name, line);
   }
 
-  /** Whether the cell holds a reading of a known node. */
+  /** Stores a reading; returns false if its value or node is missing. */
   #takeReading(cells: readonly string[], at: number, timeUs: number, name: string | undefined, line: number): boolean {
     const { event, quantities } = this.#places;
     const cellAt = (place: number) => (cells[place] ?? "").trim();
@@ -191,7 +190,7 @@ class RowReader {
   #nodeIndex(name: string): number {
     const known = this.#nodeIndices.get(name);
     if (known !== undefined) return known;
-    // Systems write an accent as one character or as two: the name is the same.
+    // Composed and decomposed accents give the same name.
     const composed = name.normalize("NFC");
     const index = this.#nodeIndices.get(composed) ?? this.#nodeNames.push(name) - 1;
     this.#nodeIndices.set(name, index).set(composed, index);
@@ -207,7 +206,7 @@ function valueReader({ states, decimal, grouped, unit }: TableFormat): (cell: st
   };
 }
 
-/** Times of day count from the midnight before the earliest, which may be the last row's. */
+/** Makes times of day relative to the midnight before the earliest, which may be in the last row. */
 function fromFirstDay(timesUs: Float64Array): Float64Array {
   let earliestUs = Number.POSITIVE_INFINITY;
   for (const us of timesUs) earliestUs = Math.min(earliestUs, us);

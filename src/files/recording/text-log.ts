@@ -1,4 +1,4 @@
-/** A log of messages: its distinct texts, and what each row is about. */
+/** Collects a message log's distinct texts and the subject of each row. */
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { TextTable } from "../../../sim/base/texts.ts";
@@ -6,9 +6,9 @@ import { quoted } from "../table/names.ts";
 import { EventColumn } from "./event-column.ts";
 import type { CellReader } from "./rows.ts";
 
-/** With its headers, a text of this length fits a packet of 1280 bytes, the least that IPv6 carries everywhere (RFC 8200 §5). */
+/** With headers, a text of this length fits the IPv6 minimum MTU of 1280 bytes (RFC 8200 §5). */
 export const MOST_TEXT_BYTES = 1000;
-/** Distinct texts of a scenario at most. Own choice: each is encoded before the run, which takes a sentence encoder 10 ms or more. */
+/** Limit on distinct texts per scenario. Our choice: each is encoded before the run, at 10 ms or more with a sentence encoder. */
 export const MOST_TEXTS = 20_000;
 
 const utf8 = new TextEncoder();
@@ -17,10 +17,10 @@ const utf8 = new TextEncoder();
 export class TextCollector {
   readonly events: EventColumn;
   readonly #fileName: string;
-  /** Values of a priority are known to who writes the texts; what an incident is called afterwards is not. */
+  /** Priorities are available to the sender; incident labels assigned afterwards are not. */
   readonly #knowsPriority: boolean;
   readonly #numbers = new Map<string, number>();
-  /** Pairs of a text and a subject, as one number each. */
+  /** (text, subject) pairs, each packed into one number. */
   readonly #said = new Set<number>();
 
   /** @param eventValues see {@link EventColumn} */
@@ -30,7 +30,10 @@ export class TextCollector {
     this.#knowsPriority = eventValues !== undefined;
   }
 
-  /** Takes the text of a row up. @throws SettingError where it is too long, or one too many */
+  /**
+   * Records a row's text.
+   * @throws SettingError if it is too long or exceeds `MAX_TEXTS`
+   */
   readonly read: CellReader = (cell, event, line) => {
     if (cell === "") return Number.NaN;
     const number = this.#numberOf(cell.toWellFormed(), line);
@@ -42,7 +45,7 @@ export class TextCollector {
     return new TextTable([...this.#numbers.keys()], this.#knowsPriority ? this.#urgent() : undefined);
   }
 
-  /** What is ever said with a priority that counts. */
+  /** Texts that occur at least once with an event priority. */
   #urgent(): ReadonlySet<number> {
     return new Set([...this.#said].filter((pair) => pair >= MOST_TEXTS).map((pair) => pair % MOST_TEXTS));
   }

@@ -1,4 +1,4 @@
-/** Reads labelled windows: when, according to whoever knows, the machine was in a state of alarm. */
+/** Reads labelled windows: the ground-truth intervals in which a machine was in an alarm state. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 import type { Window } from "../../../sim/base/window.ts";
@@ -11,11 +11,11 @@ import { epochUs, parseTimestampUs, TIMESTAMP_FORMS } from "../table/timestamp.t
 import { instantUs, offsetsOf } from "../table/zone.ts";
 
 /**
- * The windows of one CSV file as [start, end] in µs since the Unix epoch, both included, in file order.
- * The text is a table with a start and an end on each line, or JSON: a list of `[start, end]`, or an object from file name to such a list (the format of the Numenta
- * Anomaly Benchmark's `combined_windows.json`; folders before the file name may be left out or differ).
- * @param format how the CSV file writes its own times
- * @throws SettingError where the text is something else, or knows nothing of this file
+ * Reads the windows of one CSV file as inclusive [start, end] in µs since the Unix epoch, in file order. Accepts a table with a start and
+ * an end per line, or JSON: a list of `[start, end]`, or a map from file name to such a list (as in the Numenta Anomaly Benchmark's
+ * `combined_windows.json`; directories are optional and may differ).
+ * @param format the CSV file's time format
+ * @throws SettingError if the text is malformed or has no entry for this file
  */
 export function readWindows(
   text: string,
@@ -49,7 +49,7 @@ export function readWindows(
 
 const YEAR_FIRST = "The day or the month may come first: write dates as 2024-05-01.";
 
-/** Whether a text is a date whose day may be its month. */
+/** Whether a date's day and month could be swapped. */
 function isOpen(instant: unknown): boolean {
   const date = writtenDate(String(instant).trim());
   return date !== undefined && date.order === undefined;
@@ -93,7 +93,7 @@ function keyFor(keys: readonly string[], windowsName: string, fileName: string):
   });
 }
 
-/** The last part of a path, whichever way its slashes lean. */
+/** Returns the last component of a path with either kind of slash. */
 export function baseName(path: string): string {
   return path.slice(Math.max(path.lastIndexOf("/"), path.lastIndexOf("\\")) + 1);
 }
@@ -101,9 +101,9 @@ export function baseName(path: string): string {
 const ORDERS: readonly DateOrder[] = ["day-month-year", "month-day-year"];
 
 /**
- * Makes a reader of instants: µs since the Unix epoch, or NaN. Whether the day or the month comes first is as in the log,
- * or as all of the dates allow; where that leaves both, such dates are NaN.
- * @param instants all that will be read
+ * Creates a parser that returns µs since the Unix epoch, or NaN. The day/month order follows the log, or else the only order that fits all
+ * dates; ambiguous dates give NaN.
+ * @param instants all values to be parsed
  */
 function windowTimes(
   instants: readonly unknown[],
@@ -126,14 +126,17 @@ function windowTimes(
   };
 }
 
-/** A text in quotes, or a comment, which JSON does not have. */
+/** Matches a string or a comment. */
 const COMMENT = /"[^"\\]*(?:\\.[^"\\]*)*"|\/\/.*|#.*|\/\*[\s\S]*?\*\//g;
-/** A text in quotes, or a comma behind the last entry. */
+/** Matches a string or a trailing comma. */
 const LAST_COMMA = /"[^"\\]*(?:\\.[^"\\]*)*"|,(?=\s*[\]}])/g;
-/** The lines that Markdown puts around code. */
+/** A Markdown code fence. */
 const FENCE = /^[ \t]*(?:```|~~~).*$/m;
 
-/** JSON as people write it by hand, or a table with a start and an end on each line. @throws SyntaxError where it is neither */
+/**
+ * Parses lenient JSON, or a table with a start and an end per line.
+ * @throws SyntaxError if it is neither
+ */
 function parseWindows(text: string): unknown {
   const parts = text.replace(/^\uFEFF/, "").split(FENCE);
   const inner = parts.length === 2 || parts.length === 3 ? parts[1]! : parts.join("\n");
@@ -147,7 +150,7 @@ function parseWindows(text: string): unknown {
   }
 }
 
-/** The first two cells of each line below the names; `undefined` where the text is no such table. */
+/** The first two cells of each data line; `undefined` if the text is not such a table. */
 function tableIn(text: string): readonly (readonly string[])[] | undefined {
   if (/^\s*[[{]/.test(text)) return undefined;
   for (const separator of [SEPARATORS.semicolon, SEPARATORS.tab, SEPARATORS.comma]) {

@@ -1,4 +1,4 @@
-/** A mesh as a file describes it: who is there, where, and who hears whom how well. */
+/** A mesh network as described by a file: nodes, positions and link qualities. */
 import type { Quality } from "./quality.ts";
 
 export interface Place {
@@ -9,30 +9,29 @@ export interface Place {
   readonly heightM: number | undefined;
 }
 
-/** What a node is to others: it collects readings, passes messages on, or does neither. */
+/** A gateway collects readings, a relay forwards messages, a leaf does neither. */
 export type MeshRole = "gateway" | "relay" | "leaf";
 
 export interface MeshNode {
-  /** What its owner calls it. */
   readonly name: string;
-  /** What else links, other files and people call it: numbers, addresses, short names. */
+  /** Aliases: numbers, addresses, short names. */
   readonly ids?: readonly string[] | undefined;
-  /** In the file, for messages: "line 3". */
+  /** Location in the file, for messages: "line 3". */
   readonly where: string;
-  /** Left out: not known, as of a node without a fix. */
+  /** Absent if unknown, e.g. without a GPS fix. */
   readonly place?: Place | undefined;
   readonly role?: MeshRole | undefined;
-  /** As the file calls the hardware: "RAK4631". */
+  /** Hardware name as in the file: "RAK4631". */
   readonly hardware?: string | undefined;
   readonly isOnMains?: boolean | undefined;
 }
 
 export interface MeshLink {
   readonly where: string;
-  /** Names of two nodes, or any of their ids. */
+  /** Receiver and transmitter, each by name or alias. */
   readonly hearer: string;
   readonly heard: string;
-  /** Left out: not known. */
+  /** Absent if unknown. */
   readonly quality?: Quality | undefined;
 }
 
@@ -43,6 +42,6 @@ export interface MeasuredLink extends MeshLink {
 export interface Mesh {
   readonly nodes: readonly MeshNode[];
   readonly links: readonly MeshLink[];
-  /** The only node whose neighbours the file knows; left out: it knows those of all. */
+  /** Set if the file lists the neighbours of this node only. */
   readonly linksOf?: string | undefined;
 }

@@ -1,33 +1,32 @@
-/** Small tables whose first line names the columns, as spreadsheets and mesh tools write them. */
+/** Reads small tables with a header line, as written by spreadsheets and mesh tools. */
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { quoted } from "../table/names.ts";
 import { forEachRecord, type Separator } from "../table/records.ts";
 
-/** What a column may be called, the likeliest word first: small letters and digits only, without a unit in brackets. */
+/** Accepted headings per column, most likely first: lower-case letters and digits, without a bracketed unit. */
 export type ColumnWords<Column extends string> = { readonly [column in Column]: readonly string[] };
 
-/** A row: each known column's cell, "" where there is none. */
+/** A row's cells by column; "" if missing. */
 export interface NamedRow<Column extends string> {
-  /** Line of the file, from 1. */
+  /** 1-based line number. */
   readonly line: number;
   readonly cells: { readonly [column in Column]: string };
 }
 
 export interface NamedTable<Column extends string> {
-  /** With the heading of each. */
+  /** Recognised columns and their headings. */
   readonly columns: ReadonlyMap<Column, string>;
-  /** How many columns the first line has, known or not. */
+  /** Number of header columns, recognised or not. */
   readonly width: number;
   readonly rows: readonly NamedRow<Column>[];
 }
 
 const SEPARATORS: readonly Separator[] = [",", ";", "\t", "|"];
 
-/** Lines that may stand above the one with the names, such as a title or "sep=;". Own choice. */
+/** Lines allowed above the header, such as a title or "sep=;". Our choice. */
 const LINES_ABOVE = 30;
 
-/** A line as the names of columns. */
 interface Header<Column extends string> {
   readonly separator: Separator;
   readonly line: number;
@@ -36,9 +35,9 @@ interface Header<Column extends string> {
 }
 
 /**
- * Reads a table. Lines that begin with # are comments.
- * @returns `undefined` where none of the first lines names any of the columns
- * @throws SettingError for quotes that are never closed, and a column that comes twice
+ * Reads a table. Lines starting with # are comments.
+ * @returns `undefined` if no header is found
+ * @throws SettingError for unclosed quotes or a duplicate column
  */
 export function readNamedTable<Column extends string>(
   text: string,
@@ -77,10 +76,10 @@ export function readNamedTable<Column extends string>(
   };
 }
 
-/** Enough of a text to see which columns it has: a log may be long. */
+/** Characters searched for the header; a log may be long. */
 const BEGINNING = 65_536;
 
-/** The columns of a table, without a look at its rows; none where it is no table. */
+/** Returns a table's columns without reading its rows; empty if it is not a table. */
 export function namedColumns<Column extends string>(
   text: string,
   words: ColumnWords<Column>,
@@ -90,7 +89,7 @@ export function namedColumns<Column extends string>(
   return new Set(headerOf(content, "", words)?.known);
 }
 
-/** The line that names most columns, by whichever separator; of several, the first. */
+/** Finds the first line that matches the most columns, trying every separator. */
 function headerOf<Column extends string>(
   text: string,
   file: string,
@@ -114,7 +113,7 @@ function knownAmong<Column extends string>(
 ): readonly (Column | undefined)[] {
   const plain = written.map(plainName);
   const columns = (Object.entries(words) as [Column, readonly string[]][]).map(([column, meant]) => {
-    // A table may have a node's number and its name: the word that comes first here is taken, of all its columns alike.
+    // If several aliases occur (a node's number and its name), the earliest alias wins.
     return [column, meant.find((word) => plain.includes(word))] as const;
   });
   return plain.map((name) => columns.find(([, word]) => word === name)?.[0]);

@@ -1,4 +1,4 @@
-/** A neighbour table: who hears whom, and how well, as nodes of a mesh report it. */
+/** Reads a neighbour table: the links and link qualities reported by mesh nodes. */
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { isGap } from "../table/number.ts";
@@ -8,7 +8,7 @@ import { EXPECTED, type Measure, measuredIn } from "./quality.ts";
 
 type Column = "hearer" | "heard" | "time" | "hopsAtStart" | "hopsLeft" | Measure;
 
-/** Meshtastic's NeighborInfo has a node and whom it hears; other tools say from whom to whom. Own collection. */
+/** Meshtastic's NeighborInfo uses node/neighbour; other tools use from/to. Our collection. */
 const WORDS: ColumnWords<Column> = {
   hearer: [
     ...["node", "nodeid", "nodename", "hearer", "heardby", "receivedby", "gateway", "gatewayid"],
@@ -28,14 +28,15 @@ const WORDS: ColumnWords<Column> = {
   etx: ["etx"],
   lqi: ["lqi", "linkquality"],
 };
-/** Where a table has several: signal to noise says most, since a radio cannot report power below the noise. */
+/** In order of preference. SNR is first because a radio cannot report power below the noise floor. */
 const MEASURES: readonly Measure[] = ["snr", "rssi", "loss", "delivered", "etx", "lqi"];
-/** What programs write for a message to all nodes. */
+/** Spellings of the broadcast address. */
 const EVERYBODY = /^(?:\^all|!ffffffff|4294967295|0xffff(?:ffff)?|broadcast|all)$/iu;
 
 /**
- * @returns `undefined` where the text is no such table
- * @throws SettingError where columns are missing, or hold something else
+ * Parses a neighbour table.
+ * @returns `undefined` if the text is not one
+ * @throws SettingError for missing columns or invalid cells
  */
 export function neighbourTable(text: string, path: string): readonly MeasuredLink[] | undefined {
   const table = readNamedTable(text, path, WORDS);
@@ -43,7 +44,7 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
   const { columns, rows, width } = table;
   const measure = MEASURES.find((one) => columns.has(one));
   if (!columns.has("hearer") || !columns.has("heard") || measure === undefined) {
-    // One or two words may be names of nodes.
+    // One or two matching words may just be node names.
     if (width <= 2) return undefined;
     throw new SettingError({
       path: "path",
@@ -55,7 +56,7 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
   refuseMessages(table, path);
   const heading = columns.get(measure)!;
   const spelling = spellings(rows);
-  // Of a message that others have passed on, the quality is that of the last of them.
+  // For a relayed message, the quality describes only the last hop.
   const hasHops = columns.has("hopsAtStart") && columns.has("hopsLeft");
   const heard = rows.flatMap(({ line, cells }) => {
     if (isGap(cells[measure]) || (hasHops && cells.hopsAtStart !== cells.hopsLeft)) return [];
@@ -78,10 +79,10 @@ export function neighbourTable(text: string, path: string): readonly MeasuredLin
 
 type Row = NamedRow<Column>;
 
-/** Headings that say for whom a message is. */
+/** Headings of a destination column. */
 const ADDRESSEE = /^(?:to|dest|dst)/iu;
 
-/** @throws SettingError for a log of messages: it says for whom they were, and not who heard them */
+/** @throws SettingError for a message log, which lists destinations instead of receivers */
 function refuseMessages({ columns, rows }: NamedTable<Column>, path: string): void {
   const isDated = columns.has("time") && ADDRESSEE.test(columns.get("hearer")!.trim());
   const row = rows.find(({ cells }) => isDated || EVERYBODY.test(cells.hearer));
@@ -94,10 +95,7 @@ function refuseMessages({ columns, rows }: NamedTable<Column>, path: string): vo
   });
 }
 
-/**
- * Names that differ in letter case, or in how an accent is encoded, are one node's, as the file writes it first, unless it says that
- * they hear each other.
- */
+/** Maps names that differ in case or accent encoding to their first spelling, unless the file has a link between two such names. */
 function spellings(rows: readonly Row[]): (name: string) => string {
   const plain = (name: string) => name.normalize("NFC").toLowerCase();
   const first = new Map<string, string>();
@@ -110,7 +108,7 @@ function spellings(rows: readonly Row[]): (name: string) => string {
   return (name) => first.get(plain(name)) ?? name;
 }
 
-/** Whether a text says who hears whom, as a table; a log of messages does not. */
+/** Whether a text is a neighbour table, as opposed to a message log. */
 export function isNeighbourTable(text: string): boolean {
   const columns = namedColumns(text, WORDS);
   const isMeasured = MEASURES.some((one) => columns.has(one));

@@ -1,4 +1,4 @@
-/** Reads places by name from CSV and GeoJSON. */
+/** Reads named node positions from CSV and GeoJSON. */
 
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { isGap, parseDecimal } from "../table/number.ts";
@@ -7,13 +7,13 @@ import { type ColumnWords, namedColumns, readNamedTable } from "./named-columns.
 
 export interface NamedPlace extends Place {
   readonly name: string;
-  /** In the file, for messages: "line 3". */
+  /** Location in the file, for messages: "line 3". */
   readonly where: string;
 }
 
 type Column = "name" | "latitude" | "longitude" | "height" | "x" | "y";
 
-/** What mesh maps, Meshtastic's tools and spreadsheets call them. Own collection. */
+/** Headings used by mesh maps, Meshtastic tools and spreadsheets. Our collection. */
 const WORDS: ColumnWords<Column> = {
   name: [
     ...["name", "node", "nodeid", "id", "user", "userid", "nodename", "shortname", "longname", "callsign", "label"],
@@ -27,14 +27,17 @@ const WORDS: ColumnWords<Column> = {
 };
 const EXPECTED = "columns named name, latitude and longitude (or name, x and y in m), or GeoJSON with named points";
 
-/** @throws SettingError where the text holds something else */
+/**
+ * Parses positions from CSV or GeoJSON.
+ * @throws SettingError if there are none, or they are malformed
+ */
 export function placesIn(text: string, path: string): readonly NamedPlace[] {
   const places = /^\uFEFF?\s*\{/u.test(text) ? fromGeoJson(text, path) : fromTable(text, path);
   if (places.length > 0) return places;
   throw new SettingError({ path: "path", found: `no position in ${path}`, expected: "a position for each node" });
 }
 
-/** Whether a table has places beside what else it says. */
+/** Whether a table has name and position columns. */
 export function hasPlaces(text: string): boolean {
   const columns = namedColumns(text, WORDS);
   const has = (...names: readonly Column[]) => names.every((name) => columns.has(name));
@@ -58,7 +61,7 @@ function fromTable(text: string, path: string): readonly NamedPlace[] {
   const [across, up] = isGeographic ? (["longitude", "latitude"] as const) : (["x", "y"] as const);
   return table.rows.flatMap(({ line, cells }) => {
     const where = `line ${line}`;
-    // Nodes without a fix stand in many lists.
+    // Many lists include nodes without a GPS fix.
     if (isGap(cells[across]) && isGap(cells[up])) return [];
     const read = (column: Column) => {
       const value = parseDecimal(cells[column].replace(/\s*[°m]$/u, "").replace("\u2212", "-"), true);
@@ -76,7 +79,7 @@ function fromTable(text: string, path: string): readonly NamedPlace[] {
   });
 }
 
-/** What a feature may be called in its properties. */
+/** Properties that may hold a feature's name. */
 const NAMES = ["name", "id", "node", "node_id", "title", "short_name", "shortName", "long_name", "longName"];
 
 function fromGeoJson(text: string, path: string): readonly NamedPlace[] {

@@ -1,10 +1,10 @@
-/** Reads how good a link is: a loss, a signal-to-noise ratio or a received power, by its unit or its column. */
+/** Parses link quality (loss, SNR or RSSI), identified by its unit or column. */
 import { parseDecimal, withUnit } from "../table/number.ts";
 
-/** What says how good a link is: the share of frames lost, signal to noise in dB, or received power in dBm. */
+/** Frame loss ratio, SNR in dB, or received power in dBm. */
 export type QualityKind = "loss" | "snr" | "rssi";
 
-/** What each kind may be, in the unit that it has in a graph. */
+/** Valid range of each kind, in the graph's units. */
 const RANGES: { readonly [kind in QualityKind]: readonly [least: number, most: number] } = {
   loss: [0, 1],
   snr: [-40, 60],
@@ -22,8 +22,9 @@ export interface Quality {
 }
 
 /**
- * @param column what its column is called; left out: its unit tells
- * @returns `undefined` where the text is none, or out of any range
+ * Parses a link quality.
+ * @param column the column's kind; by default inferred from the unit
+ * @returns `undefined` if invalid or out of range
  */
 export function qualityOf(text: string, column?: QualityKind): Quality | undefined {
   const written = Number.isNaN(parseDecimal(text, true)) ? withUnit(text) : undefined;
@@ -35,10 +36,10 @@ export function qualityOf(text: string, column?: QualityKind): Quality | undefin
   return value >= least && value <= most ? { kind, value } : undefined;
 }
 
-/** What columns say of links: some of it means a loss, or a received power. */
+/** Link metrics in tables. PDR and ETX convert to loss, LQI to RSSI. */
 export type Measure = QualityKind | "delivered" | "etx" | "lqi";
 
-/** What may stand in a column, in words. */
+/** Expected cell content, for error messages. */
 export const EXPECTED: { readonly [measure in Measure]: string } = {
   loss: "the share of frames that are lost, such as 12 % or 0.12 (or 12 in a column named loss_percent)",
   snr: "a signal-to-noise ratio in dB from -40 to 60, such as -7.5",
@@ -48,10 +49,10 @@ export const EXPECTED: { readonly [measure in Measure]: string } = {
   lqi: "a link quality from 0 to 255",
 };
 
-/** Headings that say that numbers are per cent. */
+/** Headings that mark percentages. */
 const PER_CENT = /%|per_?\s*cent|pct/iu;
 
-/** @param heading as the file has it. @returns `undefined` where the text is out of any range */
+/** Parses a cell of a link metric column; `undefined` if it is out of range. */
 export function measuredIn(text: string, measure: Measure, heading: string): Quality | undefined {
   const percent = PER_CENT.test(heading) && !text.includes("%") ? `${text} %` : text;
   if (measure === "delivered") {
@@ -63,18 +64,18 @@ export function measuredIn(text: string, measure: Measure, heading: string): Qua
   return qualityOf(measure === "loss" ? percent : text, measure);
 }
 
-/** The loss each way of a link that needs so many transmissions until a frame and its answer arrive (De Couto et al., MobiCom 2003). */
+/** Converts ETX to the per-direction loss of a symmetric link (De Couto et al., MobiCom 2003). */
 export function deliveredBothWays(etx: number): Quality | undefined {
   return etx >= 1 ? { kind: "loss", value: 1 - 1 / Math.sqrt(etx) } : undefined;
 }
 
 /**
- * Texas Instruments' Z-Stack gives the received power from −87 to −10 dBm as a link quality from 0 to 255. Other stacks differ, by up to
- * 13 dB at the lower end (Silicon Labs: −100 dBm).
+ * Texas Instruments' Z-Stack maps −87 to −10 dBm onto LQI 0 to 255. Other stacks differ by up to 13 dB at the lower end (Silicon Labs: −100
+ * dBm).
  */
 const [LEAST_DBM, MOST_DBM, MOST_LQI] = [-87, -10, 255];
 
-/** The received power for a link quality; `undefined` where nothing is heard. */
+/** Converts LQI to RSSI; `undefined` for 0 (no signal) or out of range. */
 export function heardAt(lqi: number): Quality | undefined {
   if (!(lqi > 0 && lqi <= MOST_LQI)) return undefined;
   return { kind: "rssi", value: LEAST_DBM + ((MOST_DBM - LEAST_DBM) * lqi) / MOST_LQI };

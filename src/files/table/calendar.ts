@@ -1,19 +1,19 @@
-/** Dates and times of day as people, programs and spreadsheets write them, read in a given order of day and month. */
+/** Parses dates, times of day and elapsed times in the formats of people, programs and spreadsheets. */
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 import { daysFromCivil, daysInMonth, zoneOffsetS } from "./timestamp.ts";
 
-/** In which order year, month and day stand where all of them are numbers. */
+/** Field order of an all-numeric date. */
 export type DateOrder = "year-month-day" | "day-month-year" | "month-day-year";
 
-/** A date as it is written, before anybody says what is the day. */
+/** The parts of a date, before the day/month order is resolved. */
 export interface WrittenDate {
-  /** The three numbers in their order, as digits. */
+  /** The three fields, in written order. */
   readonly numbers: readonly [string, string, string];
-  /** The order, where a month's name or a year of four digits in front settles it. */
+  /** Set if a month name or a leading four-digit year fixes the order. */
   readonly order: DateOrder | undefined;
-  /** Whether points stand between the numbers. */
+  /** Whether the separator is a dot. */
   readonly isPointed: boolean;
-  /** What follows the date. */
+  /** The text after the date. */
   readonly clock: string;
 }
 
@@ -22,10 +22,10 @@ const WEEKDAY = /^\p{L}{2,9}\.?,?\s+(?=.*\d)/u;
 const DAY_MONTH_YEAR = /^(\d{1,2})\.?[-/\s](\p{L}{3,10})\.?[-/\s,]+(\d{4}|\d{2})(?:[\s,:T-]+(.*))?$/u;
 const MONTH_DAY_YEAR = /^(\p{L}{3,10})\.?[-\s]+(\d{1,2})(?:st|nd|rd|th)?[-,\s]+(\d{4})(?:[\s,:T-]+(?:at\s)?(.*))?$/u;
 const YEAR_MONTH_DAY = /^(\d{4})[-/\s](\p{L}{3,10})\.?[-/\s](\d{1,2})(?:[\s,:T-]+(.*))?$/u;
-/** As the C library's `ctime` and the program `date` print it. */
+/** The format of C's `ctime` and of `date`. */
 const MONTH_DAY_CLOCK_YEAR = /^(\p{L}{3,10})\.?\s+(\d{1,2})\s+(\d{1,2}:.*)\s(\d{4})$/u;
 
-/** Beginnings of the months' names in English, German, French, Spanish, Italian, Portuguese and Dutch. */
+/** Month name prefixes in English, German, French, Spanish, Italian, Portuguese and Dutch. */
 const MONTHS = [
   ["jan", "ene", "gen", "jän"],
   ["feb", "fév", "fev"],
@@ -41,7 +41,7 @@ const MONTHS = [
   ["dec", "dez", "déc", "dic"],
 ];
 
-/** Takes a date apart, or gives `undefined` where the text is none. */
+/** Splits a date into its parts; `undefined` if the text is not a date. */
 export function writtenDate(text: string): WrittenDate | undefined {
   const numbers = NUMBERS.exec(text);
   if (numbers !== null) {
@@ -75,7 +75,7 @@ function dated(year: string, name: string, day: string, clock = ""): WrittenDate
   return { numbers: [day, String(month + 1), year], order: "day-month-year", isPointed: false, clock };
 }
 
-/** Days since 1970-01-01 of a date, or NaN where there is no such day. Years of two digits begin with 1970 (POSIX). */
+/** Returns days since 1970-01-01, or NaN for an invalid date. Two-digit years start at 1970 (POSIX). */
 export function daysOf(
   { numbers: [a, b, c], order }: Pick<WrittenDate, "numbers" | "order">,
   otherwise: DateOrder,
@@ -88,19 +88,19 @@ export function daysOf(
   return m >= 1 && m <= 12 && d >= 1 && d <= daysInMonth(y, m) ? daysFromCivil(y, m, d) : Number.NaN;
 }
 
-/** Behind a colon, small programs write no leading zeros: 13:5:7. Behind a point that would be a number. */
+/** Leading zeros are optional after a colon (13:5:7), but not after a dot, where that would be a decimal number. */
 const CLOCK =
   /^(\d{1,2})(?:(?::|[.h](?=\d\d))(\d{1,2})(?:(?::|[.m](?=\d\d))(\d{1,2})(?:[.,:](\d+))?s?)?)?(?:\s?([ap])\.?\s?m\.?|\s?uhr)?(?:\s?(z(?:[+-]00:?00)?|[a-z]{2,4}|(?:utc|gmt)?\s?[+\u2212-]\d{1,2}(?::?\d{2})?)(?:\s?(?:\([^)]*\)|\[[^\]]*\]))?)?$/i;
 
-/** µs since midnight, and µs east of Greenwich where a zone stands beside them. */
+/** µs since midnight, and the UTC offset if a zone is given. */
 export interface WrittenClock {
   readonly us: number;
   readonly offsetUs: number | undefined;
 }
 
 /**
- * Reads a time of day with or without a zone: 13:00, 1:00:05.25 PM, 13.10, 13:00:00 +01:00. 24:00 is the end of the
- * day. `undefined` where the text is none.
+ * Parses a time of day with an optional zone: 13:00, 1:00:05.25 PM, 13.10, 13:00:00 +01:00. 24:00 is the end of the day. Returns
+ * `undefined` if invalid.
  */
 export function writtenClock(text: string): WrittenClock | undefined {
   if (text === "") return { us: 0, offsetUs: undefined };
@@ -122,11 +122,11 @@ export function writtenClock(text: string): WrittenClock | undefined {
 
 const CLOCK_ALONE = /^(\d{1,2}?)(\d{2})(\d{2})?$/;
 
-/** µs since midnight of a column that holds times of day: also 1310, 131005, and a spreadsheet's 0.541667. */
+/** Parses a time-of-day cell to µs since midnight. Also accepts 1310, 131005 and a spreadsheet's 0.541667. */
 export function clockAloneUs(text: string): number {
   const digits = text.length > 2 ? CLOCK_ALONE.exec(text) : null;
   if (digits !== null) return writtenClock(digits.slice(1).filter(Boolean).join(":"))?.us ?? Number.NaN;
   if (/^0?[.,]\d{3,}$/.test(text)) return Math.round(Number(text.replace(",", ".")) * 86_400) * 1e6;
-  // Databases write a time of day as one on some day of 1899 or 1970.
+  // Databases attach a dummy date in 1899 or 1970.
   return (writtenClock(text) ?? writtenClock(writtenDate(text)?.clock ?? text))?.us ?? Number.NaN;
 }

@@ -1,45 +1,42 @@
-/** The columns of a table by their names. */
+/** Looks up table columns by name. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { didYouMean, listed, quoted } from "./names.ts";
 
 /** The names of the columns that hold the time, the value and (optionally) the node. */
 export interface ColumnNames {
-  /**
-   * Names joined by " + " where several columns say when: the date and the time of day; or year, month, day, and then hour,
-   * minute and second as far as there are any.
-   */
+  /** Several columns are joined by " + ": date and time; or year, month, day and optionally hour, minute, second. */
   readonly timestamp: string;
-  /** Names joined by " + " where each column is a node's own. */
+  /** Names are joined by " + " if each node has its own column. */
   readonly value: string;
-  /** The setting that names the values' column; left out: `value`. */
+  /** The setting that names the value column. Default: `value`. */
   readonly valueSetting?: "text" | "quantities";
   readonly node: string | undefined;
-  /** Of what a text is about, where the values are texts. */
+  /** The subject column, if the values are texts. */
   readonly event?: string | undefined;
-  /** Further quantities of each sample, where a sample is several. */
+  /** Additional quantities of a multivariate sample. */
   readonly quantities?: readonly string[];
 }
 
-/** A column and where it stands, counted from 0. */
+/** A column's name and 0-based index. */
 export interface Column {
   readonly name: string;
   readonly index: number;
 }
 
-/** Where the columns that were asked for stand. */
+/** Indices of the requested columns. */
 export interface Places {
   readonly times: readonly number[];
   readonly values: readonly Column[];
   readonly node: number | undefined;
   readonly event: number | undefined;
   readonly quantities: readonly number[];
-  /** The columns that nobody asked for. */
+  /** All remaining columns. */
   readonly others: readonly Column[];
 }
 
 /**
- * Names of columns: what is left empty, or stands beyond the names, has its number for a name. Some programs leave out the
- * name of the row numbers, and some separate date and time by what separates columns: then the names are one too few.
+ * Returns column names, numbering the unnamed ones. Handles a header that is one name short because of an unnamed row-number column or a
+ * date and time split by the separator.
  * @param first cells of the first row
  */
 export function columnNames(header: readonly string[], first: readonly string[] = []): readonly string[] {
@@ -51,14 +48,17 @@ export function columnNames(header: readonly string[], first: readonly string[] 
   });
 }
 
-/** Names of which none is another's: columns of one name have their number behind it. */
+/** Makes names unique by appending the column number to duplicates. */
 export function distinctNames(names: readonly string[]): readonly string[] {
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return names.map((name, at) => (counts.get(name) === 1 ? name : `${name} (column ${at + 1})`));
 }
 
-/** Finds columns by name. @throws SettingError for one that is not there, or twice */
+/**
+ * Finds columns by name.
+ * @throws SettingError if one is missing or ambiguous
+ */
 export function placesOf(names: readonly string[], asked: ColumnNames, fileName: string): Places {
   const times = joinedNames(asked.timestamp, names).map((name) => position("timestamp", name, names, fileName));
   const values = joinedNames(asked.value, names).map((name) => ({
@@ -80,7 +80,7 @@ export function placesOf(names: readonly string[], asked: ColumnNames, fileName:
   return { times, values, node, event, quantities, others };
 }
 
-/** The columns that "Date + Time" means; one of that very name comes first. */
+/** Splits "Date + Time" into column names, unless a column has exactly that name. */
 export function joinedNames(asked: string, names: readonly string[]): readonly string[] {
   return names.includes(asked) ? [asked] : asked.split(" + ");
 }

@@ -1,14 +1,17 @@
-/** How a table is read of which nobody said how it is written: names in the first line, each cell by itself. */
+/** Default format of a table with no format settings: a header line, and each cell parsed independently. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { type ColumnNames, columnNames } from "./columns.ts";
 import { SEPARATORS, type SeparatorName, type TableFormat } from "./format.ts";
 import { forEachRecord, type Pieces } from "./records.ts";
 
-/** A header is looked for in the beginning only. */
+/** Characters searched for the header. */
 const BEGINNING = 65_536;
 const CANDIDATES: readonly SeparatorName[] = ["comma", "semicolon", "tab"];
 
-/** The beginning of a file, as far as a header is looked for. @throws SettingError for an empty or binary file */
+/**
+ * Returns the start of a file, for header detection.
+ * @throws SettingError for an empty or binary file
+ */
 export function checkedBeginning(pieces: Pieces, fileName: string): string {
   let beginning = "";
   for (const piece of pieces) {
@@ -23,7 +26,7 @@ export function checkedBeginning(pieces: Pieces, fileName: string): string {
   return beginning;
 }
 
-/** The first line that is not empty holds the names, separated so that most of what was asked for is there. */
+/** Uses the first non-empty line as header, with the separator that yields the most requested columns. */
 export function defaultFormat(pieces: Pieces, fileName: string, asked: ColumnNames): TableFormat {
   const beginning = checkedBeginning(pieces, fileName);
   const candidates = CANDIDATES.map((separator) => ({ separator, ...firstRecord(beginning, separator) }));
@@ -55,7 +58,7 @@ function firstRecord(beginning: string, separator: SeparatorName): { names: read
       return false;
     });
   } catch {
-    // Not a line that this separator can read: it has no columns.
+    // Unparsable with this separator: no columns.
   }
   return first;
 }

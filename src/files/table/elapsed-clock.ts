@@ -1,4 +1,4 @@
-/** Elapsed time as loggers and programs write it: hours that go on beyond 24, or days in front. */
+/** Elapsed time as written by loggers: hours beyond 24, or a leading day count. */
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 
 /** 74:00:05, 74:00, 1.02:00:05 (.NET), "1 day, 2:00:05" (Python), "1 days 02:00:05" (pandas), 1d 02:00:05, 74:0:5 (Arduino) */
@@ -6,7 +6,7 @@ const ELAPSED =
   /^(?:(\d+)(?:\.|\s?(?:d|days?|tage?)[\s,]+))?(\d{1,6}):([0-5]\d|\d(?=:))(?::([0-5]?\d)(?:[.,](\d+))?)?$/i;
 const MINUTES_SECONDS = /^\d{1,6}:[0-5]\d(?:[.,]\d+)?$/;
 
-/** µs since the beginning; NaN where a text is no such time. */
+/** Parses an elapsed time to µs; NaN if invalid. */
 export function elapsedClockUs(text: string): number {
   const match = ELAPSED.exec(text);
   if (match === null) return Number.NaN;
@@ -15,7 +15,7 @@ export function elapsedClockUs(text: string): number {
   return Number(days) * US_PER_DAY + wholeS * 1e6 + Number(fraction.slice(0, 6).padEnd(6, "0"));
 }
 
-/** The same where two numbers are minutes and seconds: 74:05.5; three are hours, minutes and seconds. */
+/** Like {@link elapsedClockUs}, but reads two fields as minutes and seconds: 74:05.5. */
 export function minutesSecondsUs(text: string): number {
   return elapsedClockUs(
     MINUTES_SECONDS.test(text) ? `0:${text}`.replace(/^0:(\d+)/, (_, minutes) => hours(minutes)) : text,
@@ -26,7 +26,7 @@ function hours(minutes: string): string {
   return `${Math.floor(Number(minutes) / 60)}:${String(Number(minutes) % 60).padStart(2, "0")}`;
 }
 
-/** Whether a text can be no time of day, as it counts days or more than 24 hours. */
+/** Whether a text has a day count or exceeds 24 hours, and so is not a time of day. */
 export function isBeyondDay(text: string): boolean {
   const us = elapsedClockUs(text);
   return us > US_PER_DAY || (us >= 0 && !/^\d+:/.test(text));

@@ -1,4 +1,4 @@
-/** How a table writes what it holds: settings that leave nothing to guess. */
+/** Settings that fully specify a table's format. */
 import { describe, type Values } from "../../../sim/base/parameters.ts";
 import type { Separator } from "./records.ts";
 import { FRACTIONS, TIME_FORMS } from "./time-format.ts";
@@ -18,7 +18,6 @@ export const SEPARATORS = {
 
 export type SeparatorName = keyof typeof SEPARATORS;
 
-/** Where defaults come from. */
 const OWN = "own definition: a plain CSV file, as of RFC 4180, its names in the first line";
 
 export const formatParameters = describe({
@@ -102,5 +101,5 @@ export const formatParameters = describe({
   },
 });
 
-/** How a table is written, decided once for all of its rows. */
+/** A table's format; applies to all rows. */
 export type TableFormat = Values<typeof formatParameters>;

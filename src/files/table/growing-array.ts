@@ -7,7 +7,7 @@ export class GrowingArray<A extends Numbers> {
   #array: A;
   #length = 0;
 
-  /** @param make a new array of the wanted type */
+  /** @param make allocates an array of the element type */
   constructor(make: (length: number) => A) {
     this.#make = make;
     this.#array = make(1024);

@@ -1,21 +1,21 @@
-/** A single JSON object that holds the list of readings, as web services send it: {"channel": {…}, "feeds": [{…}, {…}]}. */
+/** Readings nested in one JSON object, as sent by web services: {"channel": {…}, "feeds": [{…}, {…}]}. */
 
-/** Whole texts, and signs outside of them. A lone quote begins a text that goes on in the next piece. */
+/** Matches strings, brackets and newlines. A lone quote starts a string that continues in the next chunk. */
 const MARKS = /"[^"\\]*(?:\\[\s\S][^"\\]*)*"|["{}[\]\n]/g;
 
-/** An object of the list, with the key of the list and the line on which the object ends. */
+/** A list element, the list's key, and the line on which the element ends. */
 export interface Listed {
   readonly text: string;
   readonly list: string;
   readonly line: number;
 }
 
-/** The brackets that are open around the objects of a list: "{[" for {"feeds": [{…}]}. */
+/** The open brackets around a list's objects: "{[" for {"feeds": [{…}]}. */
 export type Around = string;
 
 /**
- * Where the readings are, judged by the beginning of a text: in the outermost list that holds several objects.
- * @returns `undefined` where there is more than one object outside of all others, as each is a reading then, or no such list
+ * Finds the outermost list with several objects in the start of a text.
+ * @returns `undefined` if there is none, or if there are several top-level objects (each is then a reading)
  */
 export function listWithin(beginning: string): Around | undefined {
   if (!/^\uFEFF?[\s[]*\{/.test(beginning)) return undefined;
@@ -36,15 +36,14 @@ export function listWithin(beginning: string): Around | undefined {
   return lists.reduce<Around | undefined>((a, b) => (a === undefined || b.length < a.length ? b : a), undefined);
 }
 
-/** The brackets that are open after a mark. */
 function moved(around: Around, mark: string): Around {
   if (mark === "{" || mark === "[") return around + mark;
   return mark === "}" || mark === "]" ? around.slice(0, -1) : around;
 }
 
 /**
- * The objects of all lists at this place, from pieces of any size. One that is cut off at the end is left out.
- * @param checkRest is called with what is kept of a piece until the next one comes
+ * Streams the objects of all lists at the given nesting. A truncated last object is dropped.
+ * @param checkRest called with the text carried over to the next chunk
  */
 export function* listedObjects(
   pieces: Iterable<string>,
@@ -54,7 +53,7 @@ export function* listedObjects(
   let [rest, around, key, list, line] = ["", "", "", "", 1];
   for (const piece of pieces) {
     const text = rest + piece;
-    let safe = { at: 0, around, line }; // from here on the next piece looks again
+    let safe = { at: 0, around, line }; // the next chunk rescans from here
     let start = -1;
     for (const { 0: mark, index } of text.matchAll(MARKS)) {
       if (mark === '"') {

@@ -1,17 +1,16 @@
-/** Readings as JSON: one object each, on lines of their own or in a list, also behind other words of a program's log. */
+/** Reads JSON as a table: one object per reading, on separate lines, in a list, or after a log line's prefix. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { type Around, listedObjects, listWithin } from "./json-list.ts";
 
-/** The columns are the keys of the objects in so many characters from the beginning on. Own choice. */
+/** Columns are inferred from the keys in this many leading characters. Our choice. */
 const KEYED = 200_000;
 const MOST_CHARACTERS = 1_000_000;
 
 type TakeRecord = (cells: string[], line: number) => boolean | undefined;
 
-/** The column that names the list in which a reading was, where a single object holds the lists. */
+/** Column with the key of a reading's list, if one object holds the lists. */
 export const LIST_COLUMN = "list";
 
-/** An object, and where it was. */
 interface Found {
   /** The words before it on its line. */
   readonly words: readonly string[];
@@ -20,10 +19,9 @@ interface Found {
 }
 
 /**
- * Gives the names of the columns as line 0, then the values of each object in that order, with the line on which it ends,
- * until `take` returns false. Keys of objects inside are columns, too. Where a single object holds all readings in lists, the
- * objects of these are given, and the last column names the list.
- * @throws SettingError for an object that is too long
+ * Passes the column names to `take` as line 0, then each object's values and end line, until it returns false. Nested keys are columns too.
+ * If one object holds all readings in lists, their elements are the rows and the last column names the list.
+ * @throws SettingError if an object is too long
  */
 export function forEachObject(pieces: Iterable<string>, fileName: string, take: TakeRecord): void {
   let first: Found[] | undefined = [];
@@ -93,7 +91,7 @@ function* chained(beginning: readonly string[], rest: Iterator<string>): Generat
   for (let next = rest.next(); !next.done; next = rest.next()) yield next.value;
 }
 
-/** The outermost objects of a text. One that is cut off at the end is left out. */
+/** Streams the top-level objects. A truncated last object is dropped. */
 function* objectsIn(pieces: Iterable<string>, fileName: string): Generator<Reading> {
   const marks = /\\.|["{}\n]/g;
   let rest = "";
@@ -103,7 +101,7 @@ function* objectsIn(pieces: Iterable<string>, fileName: string): Generator<Readi
     let depth = 0;
     let isText = false;
     let lineStart = 0;
-    let from = 0; // behind the last object, or where the line begins
+    let from = 0; // end of the last object, or start of the line
     let object = { start: 0, from, line };
     marks.lastIndex = 0;
     for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
@@ -119,7 +117,7 @@ function* objectsIn(pieces: Iterable<string>, fileName: string): Generator<Readi
         yield { text: text.slice(object.start, from), words: wordsIn(text.slice(object.from, object.start)), line };
       }
     }
-    // What goes on in the next piece is looked at again, from its line on.
+    // An incomplete object is rescanned with the next chunk, from the start of its line.
     rest = text.slice(depth > 0 ? object.from : Math.max(from, lineStart));
     if (depth > 0) line = object.line;
     checkLength(rest, fileName);
@@ -130,7 +128,7 @@ function wordsIn(text: string): readonly string[] {
   return text.split(/[\s,;|="[\]]+/).filter((word) => word !== "");
 }
 
-/** Values by their path, as text; `undefined` where it is no JSON. */
+/** Flattens JSON to a map from path to text; `undefined` if invalid. */
 function flat(text: string): Map<string, string> | undefined {
   const values = new Map<string, string>();
   const walk = (value: unknown, path: string): void => {
@@ -139,14 +137,14 @@ function flat(text: string): Map<string, string> | undefined {
     else if (typeof value !== "object" || value === null) values.set(path, String(value));
     else for (const [key, inner] of Object.entries(value)) walk(inner, path === "" ? key : `${path}.${key}`);
   };
-  // In a quoted cell of a table each quote is doubled.
+  // Quotes are doubled inside a quoted CSV cell.
   const object = jsonIn(text) ?? (text.includes('""') ? jsonIn(text.replaceAll('""', '"')) : undefined);
   if (object === undefined) return undefined;
   walk(object, "");
   return values;
 }
 
-/** `undefined` where a text is no JSON. */
+/** Parses JSON; `undefined` if invalid. */
 export function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -155,7 +153,7 @@ export function jsonIn(text: string): unknown {
   }
 }
 
-/** A key alone is a column's name, unless several objects inside have it. */
+/** A column is named by its last key, or by its full path if that is ambiguous. */
 function columnsOf(found: readonly Found[]): { readonly names: string[]; readonly cellsOf: (one: Found) => string[] } {
   const paths = [...new Set(found.flatMap(({ values }) => [...values.keys()]))];
   const lastKey = (path: string) => path.slice(path.lastIndexOf(".") + 1);

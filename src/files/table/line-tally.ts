@@ -1,4 +1,4 @@
-/** Counts the lines of a file with some peculiarity, and remembers the first of them. */
+/** Counts the lines of a file that have some problem, and keeps the first few ranges for messages. */
 
 const MOST_RANGES = 5;
 
@@ -13,7 +13,7 @@ export class LineTally {
 
   add(line: number): void {
     this.#count++;
-    // Columns of one file have the same lines.
+    // Several columns may report the same line.
     if (this.#ranges.some(([from, to]) => line >= from && line <= to)) return;
     const last = this.#ranges.at(-1);
     if (!this.#isCut && last !== undefined && line === last[1] + 1) last[1] = line;

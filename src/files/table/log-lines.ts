@@ -1,17 +1,17 @@
 /**
- * Lines that programs write for people: syslog's, and others that begin with a time. Each becomes a row of four cells.
- *
- * Sources: RFC 3164, 4.1 (`<13>Mar  2 00:00:09 mill-12 plcd[412]: text`), RFC 5424, 6 (`<13>1 2026-03-02T00:00:09Z mill-12 plcd 412 - - text`).
+ * Parses syslog and other timestamped log lines into rows of four cells.
+ * Sources: RFC 3164, 4.1 (`<13>Mar 2 00:00:09 mill-12 plcd[412]: text`), RFC 5424, 6 (`<13>1 2026-03-02T00:00:09Z mill-12 plcd 412 - -
+ * text`).
  */
 import { twoDigits } from "./timestamp.ts";
 
-/** The columns of such a log. `text` is what the RFCs call MSG: of RFC 3164 it begins with the program. */
+/** `text` is the RFCs' MSG; in RFC 3164 it starts with the program name. */
 export const LOG_COLUMNS = ["time", "host", "severity", "text"] as const;
 
-/** RFC 3164 names no year. Own choice: a leap year, in which every date exists; a December is followed by January of the next. */
+/** RFC 3164 has no year. Our choice: a leap year, so every date is valid. It advances when January follows December. */
 export const ASSUMED_YEAR = 2024;
 
-/** By the last three bits of a priority (RFC 5424, 6.2.1). */
+/** Indexed by the low three bits of the priority (RFC 5424, 6.2.1). */
 const SEVERITIES = ["emergency", "alert", "critical", "error", "warning", "notice", "info", "debug"];
 const MONTHS = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
@@ -27,7 +27,7 @@ const CLOCK = "\\d{1,2}:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?(?: ?(?:Z|UTC|[+-]\\d
 const TIMED = new RegExp(
   `^\\[?(\\d{4}[-/.]\\d\\d[-/.]\\d\\d[T ]${CLOCK}|\\d{1,2}[-/.]\\d{1,2}[-/.]\\d{4},? ${CLOCK}|[A-Z][a-z]{2} [A-Z][a-z]{2} [ \\d]\\d ${CLOCK} \\d{4})\\]?(?: - |: |[ \\t]+)(?![,;|])(\\S.*)$`,
 );
-/** As `journalctl -o short-iso` and rsyslog write it: the host, then the program. */
+/** Host, then program, as in `journalctl -o short-iso` and rsyslog. */
 const HOST_PROGRAM = /^([\w.-]+) ((?:[\w./@-]+)(?:\[\d+\])?: .*)$/;
 const LEVEL =
   /^(?:\S+ (?:- )?)?[[(]?(?:\w+:)?(trace|debug|info|notice|warn|warning|error|err|severe|critical|crit|alert|fatal|emerg|emergency)[\])]?(?: ?[:|-])?\s+(?=\S)/i;
@@ -37,13 +37,13 @@ interface LogLine {
   readonly host: string;
   readonly severity: string;
   readonly text: string;
-  /** What begins the line: how sure it is that this is one of a log. */
+  /** Kind of prefix, from strongest to weakest evidence of a log. */
   readonly head: "syslog" | "level" | "time";
 }
 
 /**
- * Takes a line apart; `undefined` where it does not begin with a time.
- * @param yearOf gives the year of a line that names a month alone, counted from 0
+ * Parses a line; `undefined` if it has no leading time.
+ * @param yearOf supplies the year for a 0-based month if the line has none
  */
 function logLine(whole: string, yearOf: (month: number) => number): LogLine | undefined {
   const priority = PRIORITY.exec(whole);
@@ -76,7 +76,7 @@ function logLine(whole: string, yearOf: (month: number) => number): LogLine | un
   return { time, host: "", severity: level[1]!.toLowerCase(), text: rest.slice(level[0].length), head: "level" };
 }
 
-/** Gives the cells of lines in their order. Those without a time, such as the rest of a report, have an empty one. */
+/** Creates a parser for consecutive lines. Lines without a time, such as continuations, get an empty time cell. */
 export function logLineReader(): (line: string) => string[] {
   let year = ASSUMED_YEAR;
   let lastMonth = 0;
@@ -91,11 +91,11 @@ export function logLineReader(): (line: string) => string[] {
   };
 }
 
-/** Of the lines that are looked at, so many begin as those of a log do. Own choice: reports of several lines are among them. */
+/** Share of sampled lines that must parse as log lines. Our choice: allows for multi-line messages. */
 const MOST = 0.6;
 const LOOKED_AT = 200;
 
-/** What a text with such lines is like; `undefined` where it is a table, or something else. */
+/** Detects a log from the start of a text; `undefined` for a table or anything else. */
 export function logLinesIn(beginning: string): { readonly isWithoutYear: boolean } | undefined {
   const lines = beginning.split(/\r\n?|\n/, LOOKED_AT + 1).filter((line) => line.trim() !== "");
   let isWithoutYear = false;
@@ -105,14 +105,14 @@ export function logLinesIn(beginning: string): { readonly isWithoutYear: boolean
   };
   const found = lines.flatMap((line) => logLine(line, yearOf) ?? []);
   if (found.length < 2 || found.length < MOST * lines.length) return undefined;
-  // Objects behind the words of a line are a table of their own.
+  // Lines with JSON payloads are read as a JSON table instead.
   if (found.filter(({ text }) => /\{\s*"/.test(text)).length * 2 > found.length) return undefined;
   const headed = found.filter(({ head }) => head !== "time").length;
   if (headed * 2 < found.length && !isProse(found.map(({ text }) => text))) return undefined;
   return { isWithoutYear };
 }
 
-/** Cells between blanks are as many in each line, and often numbers; words of sentences are neither. */
+/** Unlike space-separated tables, prose varies in word count and has few numbers. */
 function isProse(texts: readonly string[]): boolean {
   const words = texts.map((text) => text.trim().split(/\s+/));
   const usual = words[0]!.length;

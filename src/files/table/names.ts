@@ -1,10 +1,10 @@
-/** Names found in files, for messages: made printable, and the one that was probably meant. */
+/** Formats names from files for error messages, and suggests corrections. */
 import { distance as editDistance } from "fastest-levenshtein";
 
 const MOST_NAMES = 20;
 const MOST_CHARACTERS = 40;
 
-/** A piece of a file in quotes, cut to a length that a message can bear, control characters shown as `·`. */
+/** Quotes and truncates a text for a message, showing control characters as `·`. */
 export function quoted(text: string): string {
   const shown = [...text.slice(0, MOST_CHARACTERS)].map((c) =>
     (c.codePointAt(0) ?? 0) < 32 || c === "\ufffd" ? "·" : c,
@@ -12,13 +12,13 @@ export function quoted(text: string): string {
   return `"${shown.join("")}${text.length > MOST_CHARACTERS ? "…" : ""}"`;
 }
 
-/** Names as a list in words. */
+/** Formats names as a quoted, truncated list. */
 export function listed(names: readonly string[]): string {
   const shown = names.slice(0, MOST_NAMES).map(quoted).join(", ");
   return names.length > MOST_NAMES ? `${shown} and ${names.length - MOST_NAMES} more` : shown;
 }
 
-/** "Did you mean …?" where one of the names is close to what was asked for, else `otherwise`. */
+/** Returns "Did you mean …?" if a name is close to the input, else `otherwise`. */
 export function didYouMean(asked: string, names: readonly string[], otherwise: string): string {
   let best: string | undefined;
   let bestDistance = Math.max(2, Math.floor(asked.length / 3)) + 1;

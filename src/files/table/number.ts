@@ -1,11 +1,10 @@
-/** Numbers as people and instruments write them. */
+/** Parses numbers and units in table cells. */
 
 const DECIMAL = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?$/;
 
 /**
- * The number that a cell holds, or NaN where it holds none. Words such as `NaN`, `inf` or `-` and grouped thousands are
- * no numbers: what a reader would have to guess is not guessed.
- * @param decimalComma whether a comma may stand for the point
+ * Parses a decimal number, or returns NaN. Strict: `NaN`, `inf`, `-` and grouped thousands are rejected.
+ * @param decimalComma whether to accept a decimal comma
  */
 export function parseDecimal(text: string, decimalComma: boolean): number {
   const pointed = decimalComma ? text.replace(",", ".") : text;
@@ -14,12 +13,12 @@ export function parseDecimal(text: string, decimalComma: boolean): number {
   return Number.isFinite(value) ? value : Number.NaN;
 }
 
-/** How a column writes its numbers. */
+/** The number format of a column. */
 export interface NumberForm {
   readonly decimal: "point" | "comma";
-  /** Whether the other sign, blanks or apostrophes stand between thousands. */
+  /** Whether thousands are separated by the other mark, spaces or apostrophes. */
   readonly isGrouped: boolean;
-  /** The unit behind the numbers, where they have one. Its multiples (kW beside W) are converted. */
+  /** The unit after the numbers, if any. Prefixed multiples (kW for W) are converted. */
   readonly unit: string | undefined;
 }
 
@@ -31,13 +30,13 @@ const PREFIXES: { readonly [prefix: string]: number } = {
 
 const WITH_UNIT = /^([+\u2212-]?[\d.,'’\s\u202F]*\d[.,]?(?:[eE][+-]?\d+)?)\s*([^\d\s.,'’+\u2212-].*)$/;
 
-/** A number and what stands behind it, or `undefined` where a cell does not begin with a number. */
+/** Splits a cell into number and unit; `undefined` if it does not start with a number. */
 export function withUnit(cell: string): { readonly number: string; readonly unit: string } | undefined {
   const match = WITH_UNIT.exec(cell);
   return match === null ? undefined : { number: match[1]!.trim(), unit: match[2]! };
 }
 
-/** The reader of a column's numbers: NaN where a cell is none in this form. */
+/** Creates a parser for a column's numbers. It returns NaN for cells in another format. */
 export function numberReader({ decimal, isGrouped, unit }: NumberForm): (cell: string) => number {
   const hasComma = decimal === "comma";
   const groups = hasComma ? /[.'’\s\u202F](?=\d{3}(?!\d))/g : /[,'’\s\u202F](?=\d{3}(?!\d))/g;
@@ -54,7 +53,7 @@ export function numberReader({ decimal, isGrouped, unit }: NumberForm): (cell: s
   };
 }
 
-/** What a unit is in another one: 1000 for kW in W; `undefined` where it is none of its multiples. */
+/** Conversion factor from `unit` to `base` (1000 for kW to W); `undefined` unless they differ only by a prefix. */
 export function scaleOf(unit: string, base: string | undefined): number | undefined {
   if (base === undefined) return undefined;
   if (unit === base) return 1;
@@ -64,11 +63,11 @@ export function scaleOf(unit: string, base: string | undefined): number | undefi
     : undefined;
 }
 
-/** Words that stand where there is no reading. */
+/** Placeholders for a missing reading. */
 const GAP =
   /^(?:|[-–—.?*]+|n\/?a|#(?:n\/?a|nv|value!|wert!|div\/0!|num!|zahl!)|nan|[(<]?null[)>]?|\\n|nil|none|m|unavailable|unknown|undefined|missing|no data|nodata|error|err|fault|offline)$/i;
 
-/** Whether a cell says that there is no reading. */
+/** Whether a cell marks a missing reading. */
 export function isGap(cell: string): boolean {
   return GAP.test(cell);
 }

@@ -1,24 +1,23 @@
-/** Cuts the text of a table into lines and cells, in one pass over pieces of any size. */
+/** Streaming tokenizer that splits a table's text into lines and cells. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { forEachObject } from "./json-records.ts";
 import { LOG_COLUMNS, logLineReader } from "./log-lines.ts";
 
-/** Text in pieces, cut anywhere: a file may be larger than the longest string. */
+/** Text in arbitrary chunks, since a file may exceed the longest string. */
 export type Pieces = Iterable<string>;
 
-/** Characters of a line at most. */
+/** In characters. */
 export const MOST_CHARACTERS = 1_000_000;
-/** Characters of a cell in quotes that goes over several lines; a quote that is never closed ends here. */
+/** Length limit of a multi-line quoted cell; beyond it, the quote counts as unclosed. */
 const MOST_QUOTED = 65_536;
 
-/** What stands between columns: one character, or " " for any run of blanks and tabs. "{": rows are JSON objects; "<": lines of a log. */
+/** Column separator: one character, or " " for any run of spaces and tabs. "{" means JSON objects and "<" means log lines. */
 export type Separator = "," | ";" | "\t" | "|" | " " | "{" | "<";
 
 /**
- * Gives the cells of each line that is not empty, with the number of the line on which it ends, until `take` returns
- * false. Lines end as any system ends them. Cells may be quoted as of RFC 4180; a quote inside an unquoted cell is a
- * character like others.
- * @throws SettingError for a line that is too long, and a quote that is never closed
+ * Calls `take` with the cells and last line number of each non-empty record, until it returns false. Accepts all line endings and RFC 4180
+ * quoting; a quote inside an unquoted cell is literal.
+ * @throws SettingError for an overlong line or an unclosed quote
  */
 export function forEachRecord(
   pieces: Pieces,
@@ -56,7 +55,7 @@ function unwrapped(cells: string[], separator: Separator): string[] {
   return isWrapped ? (cellsOf(cells[0]!, separator) ?? cells) : cells;
 }
 
-/** The cells of a line, or `undefined` where a quote is still open at its end. */
+/** Splits a line into cells; `undefined` if a quote is still open at its end. */
 export function cellsOf(line: string, separator: Separator): string[] | undefined {
   if (separator === " ") return line.match(/"[^"]*"|\S+/g)?.map(unquoted) ?? [];
   return line.includes('"') ? quotedCells(line, separator) : line.split(separator);
@@ -90,8 +89,8 @@ function quotedCells(line: string, separator: string): string[] | undefined {
 }
 
 /**
- * Gives lines without their ends: those of Windows, Unix and old Macs, also mixed, until `take` returns false.
- * @returns whether it never did
+ * Calls `take` with each line (CRLF, LF or CR endings, also mixed) until it returns false.
+ * @returns whether all lines were taken
  */
 function forEachLine(pieces: Pieces, fileName: string, take: (line: string) => boolean): boolean {
   let rest = "";

@@ -1,30 +1,30 @@
-/** The parts of a log that are looked at to find out how it is written: its beginning, and pieces from all over it. */
+/** Samples a log for format detection: its beginning, plus evenly spaced chunks. */
 
 import { MOST_CHARACTERS } from "./records.ts";
 
 /** Text that may be longer than a string can be. */
 export interface LogText {
-  /** In characters, or what is close to it. */
+  /** Approximate length in characters. */
   readonly length: number;
   slice(from: number, to: number): string;
   pieces(): Iterable<string>;
 }
 
 export interface Sample {
-  /** Whole lines from the first one on. */
+  /** Whole lines from the start. */
   readonly head: string;
-  /** Whole lines from later places, in the order of the file. */
+  /** Whole lines from later positions, in file order. */
   readonly later: readonly string[];
 }
 
-/** Shorter logs are looked at as a whole, in characters. */
+/** Logs up to this many characters are examined in full. */
 const WHOLE = 1_000_000;
 const HEAD = 262_144;
-/** Lines at the beginning that are looked at at least, however long they are. */
+/** Minimum lines in the head, however long they are. */
 const HEAD_LINES = 50;
 const PIECES = 100;
 const PIECE = 8192;
-/** How much of a sample tells what separates columns. */
+/** Characters used to detect the separator. */
 const PROBE = 32_768;
 
 export function textOf(text: string): LogText {
@@ -54,12 +54,12 @@ function headOf(text: LogText): string {
   return head;
 }
 
-/** Without the line that is cut at the beginning, and the one at the end. */
+/** Drops the partial lines at both ends. */
 function wholeLines(piece: string, isLast: boolean): string {
   return piece.slice(piece.indexOf("\n") + 1, isLast ? piece.length : piece.lastIndexOf("\n") + 1);
 }
 
-/** A smaller sample, of the same places. */
+/** A smaller sample with the same spread. */
 export function probeOf({ head, later }: Sample): Sample {
   if (head.length <= 2 * PROBE || head.slice(0, PROBE).split(/[\r\n]+/, HEAD_LINES).length < HEAD_LINES)
     return { head, later: later.filter((_, at) => at % 10 === 9) };

@@ -1,4 +1,4 @@
-/** Where in a file the table is: its separator, its names, its units and its first row. */
+/** Detects a table's layout in a file: separator, column names, units and first data row. */
 
 import { daysOf, writtenClock, writtenDate } from "./calendar.ts";
 import { columnNames, distinctNames } from "./columns.ts";
@@ -9,24 +9,24 @@ import { forEachRecord } from "./records.ts";
 import type { Sample } from "./sample.ts";
 import { isUnit } from "./units.ts";
 
-/** A column with those of its cells that are looked at, in file order. */
+/** A column with its sampled cells, in file order. */
 export interface Column {
   readonly name: string;
-  /** The name with what stands above it, where names go over two lines. */
+  /** The full name, if the header spans two lines. */
   readonly heading?: string;
   readonly index: number;
   /** From a row of units. */
   readonly unit: string | undefined;
   readonly cells: readonly string[];
-  /** What nearly all cells are that hold anything. */
+  /** The predominant kind of its non-empty cells. */
   readonly kind: CellKind;
 }
 
 export interface Table {
   readonly separator: SeparatorName;
-  /** Line of the names; 0: there are none. */
+  /** Line number of the column names; 0 if there are none. */
   readonly names: number;
-  /** Line of the first row. */
+  /** Line number of the first data row. */
   readonly data: number;
   readonly columns: readonly Column[];
   /** Cells of the first row. */
@@ -40,20 +40,20 @@ interface Record {
   readonly line: number;
 }
 
-/** Rows from which the kinds of columns are judged, to find where they begin. */
+/** Rows used to infer column kinds when locating the first data row. */
 const JUDGED = 400;
-/** A column is what this share of its cells is. */
+/** Share of cells that determines a column's kind. */
 const MOST = 0.8;
 
-/** The file as a table with this separator, or `undefined` where that makes none. */
+/** Interprets a sample as a table with this separator; `undefined` if it is not one. */
 export function tableOf(sample: Sample, separator: SeparatorName): Table | undefined {
   const head = withOneHead(recordsOf(sample.head, separator));
-  // Of objects, the columns are known from the beginning on only.
+  // JSON columns can only be determined from the start of the file.
   const later = separator === "json" ? [] : withOneHead(sample.later.flatMap((text) => recordsOf(text, separator)));
   const width = commonWidth([...head.slice(-JUDGED), ...later.slice(-JUDGED)]);
   if (width < 2) return undefined;
   const wide = [...head, ...later].filter(({ cells }) => cells.length >= width);
-  // The second half: names and reports stand at the beginning.
+  // Use the second half, since headers and preambles come first.
   const judged = wide.slice(Math.max(wide.length >> 1, wide.length - JUDGED));
   const kinds = Array.from({ length: width }, (_, at) => columnKind(judged.map(({ cells }) => cells[at]!)));
   const start = head.findIndex(({ cells }) => isRow(cells, kinds));
@@ -74,7 +74,7 @@ export function tableOf(sample: Sample, separator: SeparatorName): Table | undef
   };
 }
 
-/** Without the heads that files of several days or tables have again and again: no cell of these begins with a digit. */
+/** Drops headers repeated in concatenated files. A header has no cell that starts with a digit. */
 function withOneHead(records: readonly Record[]): readonly Record[] {
   const heads = new Set<string>();
   return records.filter(({ cells }) => {
@@ -92,19 +92,19 @@ function recordsOf(text: string, separator: SeparatorName): readonly Record[] {
       return undefined;
     });
   } catch {
-    // What came before the unreadable part is enough to judge by; reading the file says what is wrong.
+    // The rows so far suffice for detection; the full read reports the error.
   }
   return records;
 }
 
-/** The number of cells that most rows have. */
+/** The most common number of cells per row. */
 function commonWidth(records: readonly Record[]): number {
   const counts = new Map<number, number>();
   for (const { cells } of records) counts.set(cells.length, (counts.get(cells.length) ?? 0) + 1);
   return [...counts].reduce((best, one) => (one[1] > best[1] ? one : best), [0, 0])[0];
 }
 
-/** What most of the cells are that are no gaps. */
+/** The predominant kind of the cells, ignoring gaps. */
 export function columnKind(cells: readonly string[]): CellKind {
   const counts = { date: 0, clock: 0, number: 0, gap: 0, text: 0 };
   for (const cell of cells) counts[kindOf(cell)]++;
@@ -113,7 +113,7 @@ export function columnKind(cells: readonly string[]): CellKind {
   return (["date", "clock", "number"] as const).find((kind) => counts[kind] >= MOST * held) ?? "text";
 }
 
-/** Whether cells are what their columns are: nothing else stands where times and numbers belong, and one of them is there. */
+/** Whether the time and number cells match their columns, and at least one is present. */
 function isRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
   let isAnything = false;
   for (const [at, kind] of kinds.entries()) {
@@ -125,15 +125,15 @@ function isRow(cells: readonly string[], kinds: readonly CellKind[]): boolean {
   return isAnything;
 }
 
-/** What stands above the first row that can be read as a whole. */
+/** The lines above the first fully valid row. */
 interface Head {
   readonly names: Record | undefined;
   readonly units: readonly (string | undefined)[];
-  /** The topmost row, where one that cannot be read comes first. */
+  /** The first data row, if malformed rows precede the first valid one. */
   readonly top: Record | undefined;
 }
 
-/** Between the names and the rows only units may stand. */
+/** Only unit rows may come between the names and the data. */
 function headOf(above: readonly Record[], kinds: readonly CellKind[]): Head {
   let units: readonly (string | undefined)[] = [];
   let top: Record | undefined;
@@ -148,7 +148,7 @@ function headOf(above: readonly Record[], kinds: readonly CellKind[]): Head {
   return { names: undefined, units: [], top };
 }
 
-/** The cells by which a row is known: its dates, or else its first number. */
+/** Kinds of the cells that identify a data row: its dates, or else its first number. */
 function marks(cells: readonly string[], kinds: readonly CellKind[]): readonly CellKind[] {
   const dates = kinds.flatMap((kind, at) => (kind === "date" ? [kindOf(cells[at] ?? "")] : []));
   if (dates.length > 0) return dates;
@@ -156,7 +156,7 @@ function marks(cells: readonly string[], kinds: readonly CellKind[]): readonly C
   return first < 0 ? [] : [kindOf(cells[first]!)];
 }
 
-/** Whether a row says when, though another of its cells may not be what its column is. */
+/** Whether a row has a time, even if other cells are malformed. */
 function isTimed(cells: readonly string[], kinds: readonly CellKind[]): boolean {
   const found = marks(cells, kinds);
   return (
@@ -168,7 +168,7 @@ function isUnitRow(cells: readonly string[]): boolean {
   return cells.every((cell) => cell === "" || isUnit(cell.replace(/^[[(]|[\])]$/g, "")));
 }
 
-/** Names are words above the times, and stand above most other columns. */
+/** A name row has text in the time columns, and fills at least half of all columns. */
 function isNames(cells: readonly string[], kinds: readonly CellKind[]): boolean {
   if (/^sep=/i.test(cells[0]!)) return false;
   const found = marks(cells, kinds);
@@ -176,17 +176,17 @@ function isNames(cells: readonly string[], kinds: readonly CellKind[]): boolean 
   return found.length > 0 && found.every((kind) => kind === "text") && named * 2 >= kinds.length;
 }
 
-/** A date with or without a time of day; a time of day alone, or elapsed time written like one; a number, maybe with a unit; no reading; a text. */
+/** `date`: with or without a time of day. `clock`: time of day or elapsed time. `number`: with an optional unit. `gap`: no reading. */
 type CellKind = "date" | "clock" | "number" | "gap" | "text";
 
 const NUMBER = /^[+\u2212-]?(?:\d(?:[\d.,'’\s\u202F]*[\d.])?|[.,]\d+)(?:[eE][+-]?\d+)?$/;
-/** Longer words behind a number are no unit: "3 rooms upstairs". */
+/** Longer text after a number is not a unit: "3 rooms upstairs". */
 const LONGEST_UNIT = 8;
 const CLOCK = /^\d{1,2}:\d/;
 /** ISO 8601's basic format of date and time: 20260301T001500Z. */
 const BASIC = /^\d{8}T\d{4}(?:\d{2})?(?:[.,]\d+)?Z?$/;
 
-/** What a cell looks like by itself: the evidence from which a column is judged as a whole. */
+/** Classifies a single cell. */
 function kindOf(cell: string): CellKind {
   if (isGap(cell)) return "gap";
   if (CLOCK.test(cell) && writtenClock(cell) !== undefined) return "clock";
@@ -196,7 +196,7 @@ function kindOf(cell: string): CellKind {
     const isDay = [daysOf(date, "day-month-year"), daysOf(date, "month-day-year"), daysOf(date, "year-month-day")];
     if (isDay.some((days) => !Number.isNaN(days))) return "date";
   }
-  // What counts time is a number; `time-column.ts` finds its form.
+  // Numeric times count as numbers; `time-column.ts` detects their format.
   if (NUMBER.test(cell) || BASIC.test(cell)) return "number";
   const parts = withUnit(cell);
   return parts !== undefined && parts.unit.length <= LONGEST_UNIT && !/\d/.test(parts.unit) ? "number" : "text";

@@ -1,19 +1,19 @@
-/** How a column says when: one form for all of its cells. */
+/** Formats of time columns, and their parsers. All cells of a column share one format. */
 import { US_PER_DAY } from "../../../sim/base/units.ts";
 import { clockAloneUs, type DateOrder, daysOf, writtenClock, writtenDate } from "./calendar.ts";
 import { elapsedClockUs, minutesSecondsUs } from "./elapsed-clock.ts";
 import { daysFromCivil, parseTimestampUs } from "./timestamp.ts";
 
-/** Numbers that count time: µs in one, and where they begin. */
+/** Unit and epoch of a numeric time. */
 interface Count {
   readonly unitUs: number;
   readonly originUs: number;
 }
 
-/** Day 0 of spreadsheets: so that 1 March 1900 and all later days are right (ECMA-376, 18.17.4.1). */
+/** Spreadsheet epoch, chosen so that dates from 1 March 1900 on are correct (ECMA-376, 18.17.4.1). */
 const SPREADSHEET_US = daysFromCivil(1899, 12, 30) * US_PER_DAY;
 
-/** Forms in which numbers count time; elapsed time begins with 1970. */
+/** Numeric time formats. Elapsed time is counted from 1970. */
 export const COUNTS = {
   "unix-s": { unitUs: 1e6, originUs: 0 },
   "unix-ms": { unitUs: 1e3, originUs: 0 },
@@ -32,9 +32,9 @@ export const COUNTS = {
 export type CountForm = keyof typeof COUNTS;
 
 /**
- * The forms of times. `any` takes each cell by itself: ISO 8601, day.month.year, or Unix time in s or ms by its size.
- * `clock` is a time of day without a date. `elapsed-clock` is elapsed time such as 74:00:05 or 74:00 (hours
- * and minutes), `elapsed-min-s` such as 74:05 (minutes and seconds). `compact` is digits from the year on: 20260314, 2026031413, 202603141300, 20260314130000.
+ * All time formats. `any` parses each cell separately: ISO 8601, day.month.year, or Unix time in s or ms by magnitude. `clock` is a time of
+ * day without a date. `elapsed-clock` is 74:00:05 or 74:00 (hours and minutes), `elapsed-min-s` is 74:05. `compact` is digits from the year
+ * on: 20260314, 2026031413, 202603141300, 20260314130000.
  */
 export const TIME_FORMS = [
   "any",
@@ -50,24 +50,24 @@ export const TIME_FORMS = [
 
 export type TimeForm = (typeof TIME_FORMS)[number];
 
-/** Gives µs since 1970-01-01T00:00 in the file's own zone, or in UTC where the cell names a zone; NaN: no time. */
+/** Returns µs since 1970-01-01T00:00 in the file's zone, or in UTC if the cell names a zone; NaN if invalid. */
 export type ReadTime = (cell: string) => number;
 
-/** Parts of a second that a column of its own counts, µs. */
+/** Units of a separate sub-second column. */
 const FRACTIONS_US = { ms: 1e3, us: 1, ns: 1e-3 } as const;
 export type Fraction = keyof typeof FRACTIONS_US;
 export const FRACTIONS = Object.keys(FRACTIONS_US) as Fraction[];
 
-/** How a table writes its times. */
+/** The time format of a table. */
 export interface TimeFormat {
   readonly time: TimeForm;
   readonly decimal: "point" | "comma";
   readonly order: "oldest-first" | "newest-first";
-  /** What the last of several columns counts, where it holds parts of a second. */
+  /** Unit of the last time column, if it holds fractions of a second. */
   readonly fraction?: Fraction | undefined;
 }
 
-/** The reader of a column of times. */
+/** Creates a parser for a time column. */
 export function timeReader({ time: form, decimal, order }: TimeFormat): ReadTime {
   if (form === "any") return (cell) => parseTimestampUs(cell, decimal === "comma");
   if (form === "compact") return compactUs;
@@ -78,7 +78,7 @@ export function timeReader({ time: form, decimal, order }: TimeFormat): ReadTime
   return (cell) => countedUs(cell, COUNTS[form]);
 }
 
-/** The reader of a time in several columns: date and time of day, or year, month, day and so on; then parts of the second. */
+/** Creates a parser for a time split over columns: date and time of day, or year, month, day etc., then an optional fraction. */
 export function joinedTimeReader(format: TimeFormat, columns: number): (parts: readonly string[]) => number {
   const { fraction } = format;
   if (fraction !== undefined) {
@@ -100,7 +100,7 @@ function fractionUs(cell: string, unitUs: number): number {
 }
 
 function calendarReader(order: DateOrder): ReadTime {
-  // Rows that follow each other are mostly of one day: its text is compared, not read again.
+  // Consecutive rows mostly share a date, so the last one is cached.
   let known = "\0";
   let knownUs = 0;
   return (cell) => {
@@ -121,7 +121,7 @@ function calendarReader(order: DateOrder): ReadTime {
   };
 }
 
-/** µs since midnight of the rest of a cell that reads 13:00, 13:00:05 or 13:00:05Z; -1 for any other. */
+/** Fast path: µs since midnight for a suffix like 13:00, 13:00:05 or 13:00:05Z; otherwise -1. */
 function plainClockUs(cell: string, from: number): number {
   const length = cell.length - from - (cell.endsWith("Z") ? 1 : 0);
   if (length !== 5 && length !== 8) return -1;
@@ -140,7 +140,10 @@ function twoDigits(text: string, at: number): number {
   return tens >= 0 && tens <= 9 && ones >= 0 && ones <= 9 ? tens * 10 + ones : -1;
 }
 
-/** Times of day: a step by more than half a day, against the order of the rows, is one over midnight. @param way 1: time rises */
+/**
+ * Parses times of day. A jump of over 12 h against the row order crosses midnight.
+ * @param way 1 if time ascends
+ */
 function clockReader(way: 1 | -1): ReadTime {
   let dayUs = 0;
   let lastUs: number | undefined;
@@ -166,12 +169,12 @@ function compactUs(cell: string): number {
 }
 
 const NUMBER = /^[+-]?\d+(?:[.,]\d*)?(?:[eE][+-]?\d+)?$/;
-/** A count of days with six decimals is right to 0.05 s: what it says is a whole second. */
+/** Days with six decimals are accurate to 0.05 s, so snap to whole seconds. */
 const SNAP_US = 50_000;
 
 function countedUs(cell: string, { unitUs, originUs }: Count): number {
   if (!NUMBER.test(cell)) return Number.NaN;
-  // A double has no room for ns since 1970: the digits below 1 µs are cut off.
+  // A double cannot hold ns since 1970: truncate to µs.
   if (unitUs < 1 && /^\d{13,}$/.test(cell)) return Number(cell.slice(0, -3));
   const us = originUs + Number(cell.replace(",", ".")) * unitUs;
   const second = Math.round(us / 1e6) * 1e6;

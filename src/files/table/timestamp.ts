@@ -1,25 +1,25 @@
-/** Timestamps as they stand in files, to the microsecond, without the engine's calendar. */
+/** Parses and formats timestamps and time zones to the microsecond, without `Date`. */
 import { parseDecimal } from "./number.ts";
 
-/** What {@link parseTimestampUs} reads, for messages. */
+/** The formats that {@link parseTimestampUs} accepts, for error messages. */
 export const TIMESTAMP_FORMS =
   "ISO 8601 (2024-05-01T12:00:00Z, 2024-05-01 12:00:00.250; without a zone UTC), day.month.year (31.12.2024 23:59) or Unix epoch in seconds or milliseconds";
 
 const ISO_8601 =
   /^(\d{4})-(\d{2})-(\d{2})(?:[Tt ](\d{2}):(\d{2})(?::(\d{2})(?:[.,](\d+))?)?(?: ?([Zz]|[+-]\d{2}(?::?\d{2})?))?)?$/;
 
-/** As in much of Europe (DIN 5008): between points, the day always comes first. With slashes nobody knows. */
+/** With dots, the day always comes first (DIN 5008, much of Europe). Slashes are ambiguous. */
 const DAY_MONTH_YEAR = /^(\d{1,2})\.(\d{1,2})\.(\d{4})(?:,? (\d{1,2}):(\d{2})(?::(\d{2})(?:[.,](\d+))?)?)?$/;
 
-/** Below this a number counts seconds (until the year 5138), from it on milliseconds (since 1973). */
+/** Smaller numbers are seconds (up to the year 5138), larger ones milliseconds (from 1973). */
 const FIRST_MILLISECONDS = 1e11;
-/** From here on (the year 2286 in ms) a number is no time but some other notation, such as 20240501120000. */
+/** From here (the year 2286 in ms), a number must be another notation, such as 20240501120000. */
 const FIRST_UNREADABLE = 1e13;
 
 /**
- * µs since 1970-01-01T00:00Z, or NaN where the text is no timestamp (of the years 1685 to 2254, which whole µs in a
- * double can hold). Digits beyond the microsecond are cut off.
- * @param decimalComma whether a comma may stand for the point in an epoch number
+ * Parses a timestamp to µs since 1970-01-01T00:00Z, truncating further digits. NaN if invalid or outside the years 1685 to 2254, the range
+ * of whole µs in a double.
+ * @param decimalComma whether an epoch number may have a decimal comma
  */
 export function parseTimestampUs(text: string, decimalComma: boolean): number {
   const iso = ISO_8601.exec(text);
@@ -30,7 +30,7 @@ export function parseTimestampUs(text: string, decimalComma: boolean): number {
   return epochUs(epoch);
 }
 
-/** µs since the epoch of a number of seconds or milliseconds, told apart by its size, or NaN. */
+/** Converts Unix seconds or milliseconds, distinguished by magnitude, to µs; NaN if out of range. */
 export function epochUs(epoch: number): number {
   const size = Math.abs(epoch);
   if (!(size < FIRST_UNREADABLE)) return Number.NaN;
@@ -52,7 +52,7 @@ export function daysFromCivil(year: number, month: number, day: number): number 
 }
 
 /**
- * An instant in µs since 1970-01-01T00:00Z as ISO 8601, to the second (earlier in it): "2024-05-01T12:00:00Z".
+ * Formats µs since the Unix epoch as ISO 8601, rounded down to the second: "2024-05-01T12:00:00Z".
  * Source: H. Hinnant, "chrono-Compatible Low-Level Date Algorithms", 2021, `civil_from_days`.
  */
 export function timestampText(us: number): string {
@@ -77,7 +77,7 @@ export function twoDigits(number: number): string {
   return String(number).padStart(2, "0");
 }
 
-/** @param parts year, month, day, hour, minute, second, fraction and zone, as they are written */
+/** @param parts year, month, day, hour, minute, second, fraction and zone, as text */
 function civilUs(parts: readonly (string | undefined)[]): number {
   const [yearText, monthText, dayText, hourText = "0", minuteText = "0", secondText = "0", fraction = "", zone] = parts;
   const month = Number(monthText);
@@ -100,13 +100,13 @@ function civilUs(parts: readonly (string | undefined)[]): number {
   return Number.isSafeInteger(us) ? us : Number.NaN;
 }
 
-/** @param month 1 … 12 */
+/** The number of days in a month (1 … 12). */
 export function daysInMonth(year: number, month: number): number {
   if (month === 2) return (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0 ? 29 : 28;
   return month === 4 || month === 6 || month === 9 || month === 11 ? 30 : 31;
 }
 
-/** {@link zoneOffsetS} of the forms of ISO 8601 alone, with which a timestamp is read in two thirds of the time. */
+/** {@link zoneOffsetS} for ISO 8601 only, which cuts parsing time by a third. */
 function isoOffsetS(zone: string | undefined): number {
   if (zone === undefined || zone === "Z" || zone === "z") return 0;
   const hours = Number(zone.slice(1, 3));
@@ -122,7 +122,7 @@ const ZONES: { readonly [name: string]: number } = {
   ...{ wet: 0, west: 1, cet: 1, cest: 2, mez: 1, mesz: 2, eet: 2, eest: 3 },
 };
 
-/** Seconds east of Greenwich of "Z", "CET", "+01:00", "-0530" or "GMT-07:00"; NaN where there is no such zone. */
+/** UTC offset in seconds of "Z", "CET", "+01:00", "-0530" or "GMT-07:00"; NaN if unknown. */
 export function zoneOffsetS(zone: string): number {
   const hours = ZONES[zone.toLowerCase()];
   if (hours !== undefined) return hours * 3600;

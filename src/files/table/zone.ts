@@ -1,8 +1,8 @@
-/** Local times as instants: offsets from UTC, each with its beginning. */
+/** Converts local times to UTC, using a list of offsets with their start times. */
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { parseTimestampUs, zoneOffsetS } from "./timestamp.ts";
 
-/** An offset east of Greenwich that holds from an instant on, until the next one's. */
+/** A UTC offset that applies from `fromUs` until the next entry. */
 export interface Offset {
   readonly fromUs: number;
   readonly offsetUs: number;
@@ -10,7 +10,10 @@ export interface Offset {
 
 const ENTRY = /^([+-]\d{2}:\d{2})(?: from (\S+))?$/;
 
-/** Reads the setting `zone`. @throws SettingError for an entry of another form, or one out of order */
+/**
+ * Parses the `zone` setting.
+ * @throws SettingError for a malformed or out-of-order entry
+ */
 export function offsetsOf(entries: readonly string[]): readonly Offset[] {
   let lastUs = Number.NEGATIVE_INFINITY;
   return entries.map((entry, at) => {
@@ -24,8 +27,8 @@ export function offsetsOf(entries: readonly string[]): readonly Offset[] {
 }
 
 /**
- * The instant of a local time. Of the hour that autumn repeats, the first one is meant, unless that would lie before the
- * reading before; what spring leaves out is read with the offset of before.
+ * Converts a local time to UTC. The hour repeated in autumn maps to its first occurrence, unless that precedes the last reading. The hour
+ * skipped in spring uses the earlier offset.
  */
 export function instantUs(localUs: number, offsets: readonly Offset[], lastUs = Number.NEGATIVE_INFINITY): number {
   let first: number | undefined;

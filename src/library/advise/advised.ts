@@ -1,4 +1,6 @@
-/** From a log to a recommendation: with sockets for relays and without them, as nobody can say of a network that has yet to be built. */
+/**
+ * The pipeline from a log to a recommendation. It covers mains- and battery-powered relays, since that is often open for a planned network.
+ */
 import type { FaultsTold } from "../../experiment/common-faults/told.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { brokenIn } from "./broken.ts";
@@ -9,36 +11,35 @@ import { inPlant, questionOf } from "./question.ts";
 import type { Rounds } from "./rounds.ts";
 import { type Variation, variationsOf } from "./what-if.ts";
 
-/** A recommendation, and all that is known beside it. */
+/** A recommendation with its supporting analyses. */
 export interface Advised extends Judged {
   /**
-   * What it is without sockets for relays, where nobody said whether there are any; `unknown` where there was no time for it;
-   * `undefined` where that was not asked, or makes no difference.
+   * The result with battery-powered relays, if mains power was unspecified. `unknown` if time ran out; `undefined` if not asked for or
+   * irrelevant.
    */
   readonly withoutSockets: Judged | "unknown" | undefined;
-  /** What the answer is where something else is different. */
+  /** Results of the sensitivity analysis. */
   readonly variations: readonly Variation[];
-  /** What happens if something breaks; left out where there was no time to find out. */
+  /** Results under faults; absent if time ran out. */
   readonly broken?: FaultsTold | undefined;
-  /** A surer answer follows. */
+  /** Marks an interim result. */
   readonly isOnTheWay?: true;
 }
 
-/** What is asked for. */
 export interface AdviceAsked extends Hearers<Advised> {
   readonly deployment: Deployment;
   /** Share of the alarms that may be missed. */
   readonly mayMiss: number;
 }
 
-/** Of the scenario and the results without sockets, where both are asked for. */
+/** Base name of the scenario and results for battery-powered relays. */
 const WITHOUT_SOCKETS = "without-sockets";
 
 /**
- * Finds out what suits a log's nodes. What is simulated follows from the log and the deployment alone, so that a final answer is the
- * same on every machine.
- * @param drafted a scenario for the log, as written; files that it names are relative to the scenarios of `runs`
- * @throws {ScenarioError | NothingKnownError}, and what `runs` throws
+ * Finds the best protocol for a log. The simulations depend only on the log and the deployment, so a final answer is the same on every
+ * machine.
+ * @param drafted scenario for the log; its paths are relative to the scenarios of `runs`
+ * @throws {ScenarioError | NothingKnownError}, and errors of `runs`
  */
 export async function advised(drafted: FreeSettings, asked: AdviceAsked, runs: Rounds): Promise<Advised> {
   const { deployment, mayMiss, onFirst, onSoFar } = asked;
@@ -59,13 +60,13 @@ export async function advised(drafted: FreeSettings, asked: AdviceAsked, runs: R
   return { ...first, withoutSockets, variations, broken };
 }
 
-/** What an answer took, at least, as a number of simulations as long as those that judged. */
+/** Lower bound on the work so far, in units of one confirmation run. */
 function simulatedFor({ tried, triedForS, study, best }: Judged, variations: readonly Variation[]): number {
   const judging = study.arms.reduce((sum, { worlds }) => sum + worlds.filter((world) => world !== undefined).length, 0);
   return (tried * triedForS) / study.durationS + judging + variations.length * best.length;
 }
 
-/** The same without sockets, in the time that is left. */
+/** Repeats the evaluation with battery-powered relays in the remaining time. */
 async function judgedWithout({ question }: Judged, runs: Rounds): Promise<Judged | "unknown"> {
   if (runs.isOver) return "unknown";
   try {

@@ -1,14 +1,17 @@
-/** What a recommendation took for granted because nobody said it, with the flag that says it. */
+/** Lists the defaults that a recommendation assumed, each with the flag that overrides it. */
 import { printable } from "../../../reports/text.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { boardName } from "./boards.ts";
 import type { Deployment } from "./deployment.ts";
 import type { Question } from "./question.ts";
 
-/** A few words, and the flag: "8 nodes", "--nodes". */
+/** A phrase and its flag: "8 nodes", "--nodes". */
 export type Assumed = readonly [words: string, flag: string];
 
-/** @param alike columns that may each be a sensor of its own, where all nodes read the first of them */
+/**
+ * Lists the applied defaults.
+ * @param alike columns that may be separate sensors, of which all nodes read the first
+ */
 export function assumedOf(
   { world, nodes, plant }: Question,
   deployment: Deployment,
@@ -33,7 +36,7 @@ export function assumedOf(
   ];
 }
 
-/** So many nodes with alarms of their own are told one by one. */
+/** Per-node alarm limits listed individually. */
 const NODES_TOLD = 3;
 
 /** "alarm above 62 °C", "alarm above −9 (freezer), above 83 (boiler)"; `undefined` where there is none. */

@@ -1,4 +1,4 @@
-/** What happens to the protocols of a recommendation if something breaks: the gateway, a relay, the air. */
+/** Tests a recommendation's protocols under faults of the gateway, a relay and the channel. */
 import type { Summary } from "../../../reports/protocols/summary.ts";
 import { buildWorld } from "../../experiment/build/world.ts";
 import { type CommonFault, commonFaults } from "../../experiment/common-faults/faults.ts";
@@ -15,15 +15,15 @@ import { tabled } from "./recommendation.ts";
 import type { Rounds } from "./rounds.ts";
 import { scenarioOf } from "./scenario.ts";
 
-/** So many more simulations it takes at most, as a share of those before. */
+/** Simulation budget, as a share of the runs so far. */
 const SHARE = 0.1;
-/** Most worlds for each fault and protocol: own choice, since a fault strikes many times in each. */
+/** Maximum seeds per fault and protocol. Our choice: a fault recurs many times in each run. */
 const WORLDS_MAX = 3;
 
 /**
- * Simulates faults in the worlds that judged, which are known without them: all or nothing, so that no answer depends on the machine.
- * @param simulated how many simulations as long as these there were
- * @returns `undefined` where there was no time for all
+ * Reruns the confirmation seeds with faults. Partial results are discarded, so that the answer does not depend on machine speed.
+ * @param simulated work so far, in runs of this length
+ * @returns `undefined` if time ran out
  */
 export async function brokenIn(judged: Judged, simulated: number, runs: Rounds): Promise<FaultsTold | undefined> {
   const { question, study, taken } = judged;
@@ -37,7 +37,7 @@ export async function brokenIn(judged: Judged, simulated: number, runs: Rounds):
     faults: pairs.filter((pair) => pair.one === one).map(({ fault }) => fault),
   }));
   const harms = new Map<Summary, HarmedProtocol["harms"]>();
-  // Threads start once for all that can be simulated together.
+  // Group compatible runs, so that threads start once per group.
   const alike = Map.groupBy(tried, ({ one, faults }) =>
     JSON.stringify([sharedBy(one), faults.map(({ name }) => name)]),
   );
@@ -53,11 +53,11 @@ export async function brokenIn(judged: Judged, simulated: number, runs: Rounds):
   return { protocols: told, nodes: question.nodes, gateways, ...(worst && { relayLoss: worst }) };
 }
 
-/** What is simulated of all faults and protocols in so many simulations, what matters most first. */
+/** Selects the protocol–fault pairs that fit the budget, most important first. */
 export function affordableOf<One>(protocols: readonly One[], faults: readonly CommonFault[], simulations: number) {
   const all = faults.length * protocols.length;
   const worlds = Math.min(WORLDS_MAX, Math.max(1, Math.floor(simulations / all)));
-  // Who is cut off from a relay follows from the network, so that this comes last.
+  // Relay faults come last, since their effect follows from the topology.
   const [relay, others] = [true, false].map((is) => faults.filter(({ name }) => (name === "relay") === is));
   const wanted = [others!, relay!].flatMap((some) => protocols.flatMap((one) => some.map((fault) => ({ one, fault }))));
   return { worlds, pairs: wanted.slice(0, Math.floor(simulations / worlds)) };
@@ -69,7 +69,7 @@ interface Asked {
   readonly runs: Rounds;
 }
 
-/** What protocols that share their radio's settings suffer from the same faults; `undefined` where there was no time for all. */
+/** Fault impact on protocols with the same radio settings; `undefined` if time ran out. */
 async function harmsToAll(
   protocols: readonly Summary[],
   faults: readonly CommonFault[],
@@ -97,7 +97,7 @@ function isOfProtocol(path: string): boolean {
   return path.startsWith("protocols.");
 }
 
-/** What a protocol chose that is the same for all in a world. */
+/** An arm's choices that apply to all protocols of a run. */
 function sharedBy({ arm }: Summary): Parameters {
   return Object.fromEntries(Object.entries(arm.choices).filter(([path]) => !isOfProtocol(path)));
 }

@@ -1,23 +1,23 @@
-/** What protocols can choose. */
+/** Tunable protocol settings, and hold-out validation of the chosen threshold. */
 import type { Written } from "../../scenario/sweep/axis.ts";
 import type { Readings } from "./readings.ts";
 import { type Measure, passing, type Tried } from "./thresholds.ts";
 
-/** A setting that can be chosen, with its values in order: what tells most and soonest comes first, what saves most last. */
+/** A tunable setting. Values are ordered from the most responsive to the most economical. */
 export interface Choice {
   readonly path: string;
   readonly values: readonly Written[];
-  /** What each value tells people to do, in a few words: "poll every 20 s"; empty where nothing needs to be said. */
+  /** A short instruction per value ("poll every 20 s"); empty if none is needed. */
   readonly words?: readonly string[];
-  /** Of a threshold: the change that each value stands for, in the sensor's unit; `undefined` where everything is sent. */
+  /** Thresholds only: each value in the sensor's unit; `undefined` sends everything. */
   readonly changes?: readonly (number | undefined)[];
-  /** Of a threshold: how a scenario writes a change. */
+  /** Thresholds only: converts a change to its scenario value. */
   readonly written?: (change: number) => Written;
-  /** Of a threshold: all that were tried on the log, also those that miss too much. */
+  /** Thresholds only: all those evaluated on the log, including rejected ones. */
   readonly tried?: readonly Tried[];
 }
 
-/** The choice of a protocol's threshold; `undefined` where it sends everything. */
+/** A protocol's threshold choice; `undefined` if it sends everything. */
 export function thresholdOf(
   { choices }: { readonly choices: readonly Choice[] },
   protocol: string | undefined,
@@ -29,12 +29,12 @@ export function isRead(path: string, protocol: string): boolean {
   return !path.startsWith("protocols.") || path.startsWith(`protocols.${protocol}.`);
 }
 
-// A log's second half is the future of its first: what is chosen on one is judged on the other, where both hold enough alarms.
+// Settings are tuned on a log's first half and validated on the second, if both have enough alarms.
 
-/** Alarms that each half has to hold: with fewer, chance decides what is chosen by them. Own choice. */
+/** Minimum alarms per half; with fewer, the choice is dominated by noise. Our choice. */
 export const ENOUGH = 10;
 
-/** Where the second half begins, µs, at a time without an alarm; `undefined` where a half has too few. */
+/** Start of the second half, outside any alarm; `undefined` if a half has too few alarms. */
 export function middleOf({ alarms, durationUs }: Pick<Readings, "alarms" | "durationUs">): number | undefined {
   let atUs = Math.ceil(durationUs / 2e6) * 1e6;
   for (const { startUs, endUs } of alarms.toSorted((a, b) => a.startUs - b.startUs)) {
@@ -45,12 +45,11 @@ export function middleOf({ alarms, durationUs }: Pick<Readings, "alarms" | "dura
 }
 
 /**
- * What is lost with a threshold that only half of the alarms chose: by every other alarm a threshold is chosen, and the others
- * that it misses are counted; then the other way round.
- * @param change the threshold that all alarms chose
+ * Two-fold cross-validation: chooses a threshold on every other alarm, counts misses among the rest, and then swaps.
+ * @param change the threshold chosen on all alarms
  */
 export function lostUnseen({ tried = [] }: Choice, measure: Measure, mayMiss: number, change: number): number {
-  // A finer one was good enough: fewer alarms would not have made it coarser.
+  // If a finer threshold was chosen, fewer alarms would not have made it coarser.
   const isWidest = passing(tried, measure, mayMiss).at(-1)?.change === change;
   return [0, 1].reduce((lost, half) => {
     const chosen = isWidest

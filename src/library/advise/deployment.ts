@@ -1,11 +1,11 @@
-/** Where and how nodes will be used, and what that changes in a drafted scenario. */
+/** The user's planned deployment, and how it modifies a drafted scenario. */
 import type { FreeSettings } from "../../scenario/description.ts";
 import { knownCatalogues } from "../../scenario/known-catalogues.ts";
 import type { KnownWay } from "../../scenario/radio-ways.ts";
 
-/** Everything is optional: what is left out stays as drafted. Quantities are written as scenarios have them. */
+/** Omitted fields stay as drafted. Quantities use scenario notation. */
 export interface Deployment {
-  /** The rule of alarm: `{ above: "62 °C" }`. */
+  /** Alarm rule: `{ above: "62 °C" }`. */
   readonly alarm?: FreeSettings | undefined;
   /** Sensing nodes. */
   readonly nodes?: number | undefined;
@@ -14,15 +14,15 @@ export interface Deployment {
   readonly board?: string | undefined;
   /** Of each node: a charge such as "2000 mAh", or a cell by its name in scenarios, such as "cr2032". */
   readonly battery?: string | undefined;
-  /** Gateways on mains power. */
+  /** Per node: a capacity such as "2000 mAh", or a cell such as "cr2032". */
   readonly gateways?: number | undefined;
-  /** Whether there are sockets for nodes that relay; left out: both are tried. */
+  /** Whether relays have mains power; if omitted, both cases are tried. */
   readonly sockets?: boolean | undefined;
-  /** How readings may travel, all over one radio; left out: as drafted. */
+  /** Link technologies to try, all on one radio. */
   readonly ways?: readonly [KnownWay, ...KnownWay[]] | undefined;
 }
 
-/** The draft's settings with those of the deployment. @param drafted a scenario for the log, as written @param count of its nodes */
+/** Applies a deployment to a drafted scenario with `count` nodes. */
 export function deployed(drafted: FreeSettings, deployment: Deployment, count: number): FreeSettings {
   const { nodes, areaM, battery, gateways, alarm, ways } = deployment;
   const board = deployment.board ?? ways?.[0].board;
@@ -43,19 +43,19 @@ export function deployed(drafted: FreeSettings, deployment: Deployment, count: n
   };
 }
 
-/** What is drafted for another radio means nothing to this one. */
+/** Settings drafted for another radio do not apply. */
 function radioOf(kind: string, drafted: FreeSettings | undefined): FreeSettings {
   return drafted?.kind === kind ? drafted : { kind };
 }
 
-/** The audience with one alarm for all nodes. */
+/** Replaces per-node alarms by a single rule. */
 function withAlarm({ perNode, ...audience }: FreeSettings, alarm: FreeSettings): FreeSettings {
   const own = ((perNode ?? []) as readonly FreeSettings[]).map(({ alarm: _alarm, ...others }) => others);
   const left = own.filter((limits) => Object.keys(limits).length > 1);
   return { ...audience, alarm, ...(left.length > 0 && { perNode: left }) };
 }
 
-/** Nodes spread evenly over a rectangle, each in the middle of a square of its own. */
+/** A square grid that spreads the nodes evenly over a rectangle. */
 export function spreadOver([widthM, heightM]: readonly [number, number], count: number): FreeSettings {
   const spacingM = Math.sqrt((widthM * heightM) / count);
   const columns = Math.min(count, Math.max(1, Math.round(widthM / spacingM)));
@@ -66,7 +66,10 @@ function given(settings: FreeSettings): FreeSettings {
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }
 
-/** @param mayMiss share of the alarms that may be missed */
+/**
+ * Settings that rank protocols by battery life.
+ * @param mayMiss share of the alarms that may be missed
+ */
 export function judgedBy(mayMiss: number): FreeSettings {
   return { by: "battery-life", mayMiss: `${Number((100 * mayMiss).toPrecision(12))} %` };
 }

@@ -1,4 +1,4 @@
-/** A drafted scenario as advice begins with it, and what its log and an alarm have to agree on. */
+/** A scenario drafted from a log, with the statistics needed to check the user's options against it. */
 import { parse } from "yaml";
 import { printable } from "../../../reports/text.ts";
 import type { LogError } from "../../files/log/log-error.ts";
@@ -14,19 +14,22 @@ export interface Drafted extends Pick<Draft, "ranges" | "extremes" | "alike" | "
   readonly drafted: FreeSettings;
 }
 
-/** @param file the log's path from where the scenario will lie */
+/**
+ * Parses a draft and sets its log path.
+ * @param file the log's path relative to the scenario
+ */
 export function draftedWith({ text, ranges, extremes, alike, priority }: Draft, file: string): Drafted {
   const settings = parse(text) as FreeSettings;
   const drafted = { ...settings, sensor: { ...(settings.sensor as FreeSettings), file } };
   return { drafted, ranges, ...(extremes && { extremes }), alike, priority };
 }
 
-/** Fewer columns may as well be several sensors of one node. Own choice. */
+/** Fewer columns could be several sensors of one node. Our choice. */
 const NUMBERED_MIN = 3;
 
 /**
- * Why a log is to be read again, each of its columns as a node's own; `undefined` where it is not.
- * @param nodes as many as somebody says; `undefined`: nobody does
+ * Explains why the log should be reread with one node per column; `undefined` if it should not.
+ * @param nodes the user's node count, if given
  */
 export function ownColumnsIn({ alike }: Pick<Drafted, "alike">, nodes: number | undefined): string | undefined {
   if (alike.length > 1 && alike.length === nodes)
@@ -36,7 +39,7 @@ export function ownColumnsIn({ alike }: Pick<Drafted, "alike">, nodes: number | 
   return `${alike.length} columns that differ by a number, such as ${printable(alike[0]!)}: each is read as a node of its own.`;
 }
 
-/** What keeps an alarm from being one of the log's. */
+/** An error if the alarm rule does not fit the log. */
 function alarmTrouble({ drafted }: Drafted, alarm: SaidAlarm | undefined): LogError | undefined {
   if (alarm === undefined) return undefined;
   if (isOfTexts(drafted)) return alarmOfTexts("the log");
@@ -45,7 +48,7 @@ function alarmTrouble({ drafted }: Drafted, alarm: SaidAlarm | undefined): LogEr
   return undefined;
 }
 
-/** Says that another alarm stands in for one that the log never gets to; `undefined` where it does. */
+/** A note that a substitute limit is used because the log never reaches the user's; `undefined` if it does. */
 export function standInFor({ extremes }: Drafted, alarm: SaidAlarm | undefined): string | undefined {
   const beyond = extremes && beyondLog(alarm?.rule, extremes);
   if (beyond === undefined) return undefined;
@@ -58,28 +61,28 @@ export function isOfTexts({ sensor }: FreeSettings): boolean {
   return (sensor as FreeSettings).kind === "text";
 }
 
-/** The unit of the readings, where the draft names one. */
+/** The unit of the readings, if the draft names one. */
 function unitOf({ tolerance }: FreeSettings): string | undefined {
   if (tolerance === undefined) return undefined;
   const read = parseQuantity("sensor", tolerance as string | number);
   return read.ok ? read.unit : undefined;
 }
 
-/** Takes a sentence for people. */
+/** Receives a status message for the user. */
 export type Tell = (sentence: string) => void;
 
-/** What is said of the nodes agrees with what the log holds. */
+/** User options reconciled with the log. */
 export interface LogQuestion extends Understood {
   /** A scenario for the log, as written. */
   readonly drafted: FreeSettings;
-  /** Columns that may each be a sensor of its own, where only the first of them is read. */
+  /** Columns that may be separate sensors, of which only the first is read. */
   readonly alike: readonly string[];
 }
 
 /**
- * Settles what log and people have to agree on, and tells what was taken otherwise than said.
- * @param first as the log was read
- * @throws {SettingError} where both contradict each other
+ * Reconciles the user's options with the log, and reports any adjustments.
+ * @param first the log as first read
+ * @throws {SettingError} if they contradict each other
  */
 export function logQuestion(said: Understood, first: Drafted, readAll: () => Drafted, tell: Tell): LogQuestion {
   const { alarm, deployment } = said;

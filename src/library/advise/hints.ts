@@ -1,4 +1,4 @@
-/** How sure a recommendation is, and what would change it, as far as it is known: each a sentence. */
+/** Notes on a recommendation's certainty and what would change it, one sentence each. */
 import { faultSentences } from "../../../reports/faults/words.ts";
 import { count, duration, roundDuration } from "../../../reports/number.ts";
 import { listWords, seedsWords } from "../../../reports/protocols/words.ts";
@@ -25,7 +25,7 @@ export function hintsOf(advised: Advised): readonly string[] {
     ...aboutSilence(advised),
     ...aboutExamples(advised),
     ...aboutAlarms(advised),
-    // Terminals leave out the last hints where there are many: what would turn the advice comes early.
+    // The terminal drops the last hints when space is short, so possible reversals come early.
     ...aboutVariations(advised, false),
     ...bareBoardWords([advised.question.world]).slice(0, 1),
     ...aboutSelfDischarge(advised),
@@ -67,7 +67,7 @@ function aboutExamples({ study }: Advised): readonly string[] {
     : ["The alarm limits are examples from the log: what is missed counts only with yours."];
 }
 
-/** How far the log's alarms tell of others. */
+/** How well the log's alarms generalise. */
 function aboutAlarms({ question, best, adviceFor, isFirstLook }: Advised): readonly string[] {
   const { judgingFromUs, readings, measure, mayMiss, isWithoutEvents } = question;
   if (isWithoutEvents) return [];
@@ -92,7 +92,7 @@ function aboutAlarms({ question, best, adviceFor, isFirstLook }: Advised): reado
   ];
 }
 
-/** Why nothing is known of what happens if something breaks, a sentence; interim answers say themselves what they lack. */
+/** Explains why there are no fault results. Interim answers already state what is missing. */
 export function withoutFaults({
   broken,
   missing,
@@ -117,17 +117,17 @@ function aboutMoreSilence(advised: Advised): readonly string[] {
   return more === undefined ? [] : [moreSilenceWords(more, advised.question.sensorUnit)];
 }
 
-/** Where readings come less often, s, their interval decides how soon people learn of an alarm. Own choice. */
+/** Above this sampling period, the period dominates the detection delay. Our choice. */
 const SELDOM_S = 60;
 
-/** That an alarm counts from its first reading on, not from what happened before. */
+/** Notes that delays count from an alarm's first reading, not from its true onset. */
 export function aboutDelays({ alarms, periodUs = 0 }: Pick<Readings, "alarms" | "periodUs">): readonly string[] {
   if (alarms.length === 0 || periodUs < SELDOM_S * 1e6) return [];
   const period = duration(Math.round(periodUs / 1e6));
   return [`An alarm counts from its first reading on: with one every ${period}, it may have begun that much earlier.`];
 }
 
-/** More or less changes than this, as a factor, and batteries last otherwise than said. Own choice. */
+/** Activity ratio beyond which projected lifetimes are biased. Our choice. */
 const BUSIER = 1.1;
 
 function aboutParts({ parts, question }: Advised): readonly string[] {
@@ -164,7 +164,7 @@ function aboutRelays({ plant, relays, nodes }: Question): readonly string[] {
   return [`Up to ${count(relays)} of ${count(nodes)} nodes have to relay for others: these need mains power.`];
 }
 
-/** @param holds whether to tell where the advice stays the same, or where it does not */
+/** @param holds list the variations under which the advice holds, or those under which it fails */
 function aboutVariations({ variations }: Advised, holds: boolean): readonly string[] {
   const words = variations.filter((one) => one.holds === holds).map((one) => one.words);
   if (words.length === 0) return [];

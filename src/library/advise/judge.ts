@@ -1,4 +1,4 @@
-/** One question, answered as far as there is time: a first look at many settings, then as many worlds as it takes to be sure. */
+/** Answers one question within the time limit: searches many settings, then confirms the best on fresh seeds until certain. */
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import { verdictOfStudy } from "../../verdict/verdict.ts";
 import { sweepCommand } from "../sweep/header.ts";
@@ -12,47 +12,50 @@ import { type Part, scenarioOf } from "./scenario.ts";
 import { SAMPLES_UNBEATABLE, type Searched, search } from "./search.ts";
 import { bestOfEach } from "./settings.ts";
 
-/** A recommendation, and what it rests on. */
+/** A recommendation and the evidence for it. */
 export interface Judged extends Recommendation {
   readonly question: Question;
-  /** What was simulated of the log; `undefined`: all of it. */
+  /** Simulated parts of the log; `undefined` for all of it. */
   readonly parts: LogParts | undefined;
-  /** Only the first look is known: no other worlds have judged its choice. */
+  /** Search result only, not yet confirmed on other seeds. */
   readonly isFirstLook?: true;
-  /** What was not simulated for want of time, in words; `undefined` where the answer is final. */
+  /** Describes what was skipped for lack of time; `undefined` if the answer is final. */
   readonly missing: string | undefined;
-  /** How many protocols with settings were tried. */
+  /** Number of arms tried. */
   readonly tried: number;
-  /** How long a run each of them was tried in, s. */
+  /** Duration of each search run. */
   readonly triedForS: number;
-  /** What was simulated to judge. */
+  /** The plan of the confirmation stage. */
   readonly part: Part;
 }
 
-/** There was no time to find out anything. */
+/** Time ran out before there was any result. */
 export class NothingKnownError extends Error {
   override readonly name = "NothingKnownError";
 }
 
 /**
- * Samples of all nodes in a world that judges: two weeks of twelve sensors that measure every five minutes. Ten such worlds take a
- * common machine less than a minute. Own choice.
+ * Sample budget of a confirmation run: two weeks of twelve sensors at five-minute intervals. Ten runs take under a minute on a typical
+ * machine. Our choice.
  */
 const SAMPLES = 50_000;
-/** Worlds that a clear answer takes: three of them choose, and seven judge. */
+/** Seeds needed for a clear answer: three to select and seven to confirm. */
 export const CLEAR_AFTER = 10;
-/** After so many, what is still open is called undecided. Own choice. */
+/** After this many seeds, an open result is declared undecided. Our choice. */
 const WORLDS_MAX = 24;
 
-/** Who hears what is known before the answer is final. */
+/** Callbacks for interim results. */
 export interface Hearers<Known = Judged> {
-  /** Is told what a few worlds say, before others judge it. */
+  /** Called with the search result, before confirmation. */
   readonly onFirst?: ((first: Known) => void) | undefined;
-  /** Is told each answer on the way, the later the surer; left out: they are not worked out. */
+  /** Called with each interim answer. If omitted, none is computed. */
   readonly onSoFar?: ((soFar: Known) => void) | undefined;
 }
 
-/** @throws {ScenarioError | SweepStoreError | NothingKnownError} */
+/**
+ * Runs the search and the confirmation for a question.
+ * @throws {ScenarioError | SweepStoreError | NothingKnownError}
+ */
 export async function judged(question: Question, runs: Rounds, hearers: Hearers = {}): Promise<Judged> {
   const { onSoFar } = hearers;
   const tell = (looked: Searched): void => {
@@ -82,7 +85,7 @@ interface Asked {
 
 const NOT_ALL = "not all settings were tried";
 
-/** What a look says; `undefined` where it has no result. */
+/** The recommendation from the search alone; `undefined` if it has no result. */
 function firstLook(looked: Searched, question: Question, runs: Rounds): Judged | undefined {
   const { unbeatable, study, tried, parts } = looked;
   const chosen = bestOfEach(looked.arms, question);
@@ -100,7 +103,7 @@ function firstLook(looked: Searched, question: Question, runs: Rounds): Judged |
   return { ...first, question, part, tried, triedForS, parts, isFirstLook: true, missing: "this is a first look" };
 }
 
-/** Lets other worlds judge what a first look has chosen. */
+/** Confirms the search's choice on other seeds. */
 async function judgedAfter(looked: Searched, { question, runs, hearers }: Asked): Promise<Judged> {
   const first = firstLook(looked, question, runs);
   if (first === undefined) {
@@ -109,7 +112,7 @@ async function judgedAfter(looked: Searched, { question, runs, hearers }: Asked)
   }
   const { part, tried, triedForS } = first;
   if (!looked.isWhole) {
-    runs.write("judge", scenarioOf(question, { ...part, worlds: CLEAR_AFTER })); // for who goes on by hand
+    runs.write("judge", scenarioOf(question, { ...part, worlds: CLEAR_AFTER })); // For manual follow-up.
     return { ...first, missing: NOT_ALL };
   }
   hearers.onFirst?.(first);
@@ -139,7 +142,7 @@ function doneWords(done: number, worlds: number): string {
 
 type Chosen = Pick<Arm, "protocol" | "choices">;
 
-/** Who cannot be beaten, and Resonance at its most attentive to compare: two without a choice take the fewest worlds. */
+/** Pairs the unbeatable arm with Resonance at its finest threshold: two fixed arms need the fewest seeds. */
 function beside(unbeatable: Arm, question: Question): readonly Chosen[] {
   const { path } = question.plant.radio;
   const threshold = thresholdOf(question, "resonance");
@@ -151,8 +154,8 @@ function beside(unbeatable: Arm, question: Question): readonly Chosen[] {
 }
 
 /**
- * What of a question is simulated to judge these arms: each protocol with the threshold chosen and the next finer one, since others
- * worlds may show that it misses too much, and all of them with every way to listen that was chosen.
+ * Plans the confirmation: each protocol with its chosen threshold and the next finer one (in case other seeds miss too many alarms), under
+ * every chosen duty cycle.
  */
 export function partToJudge(question: Question, chosen: readonly Chosen[], samples = SAMPLES): Part {
   const { plant, readings, judgingFromUs, nodes } = question;
@@ -176,7 +179,7 @@ export function partToJudge(question: Question, chosen: readonly Chosen[], sampl
   };
 }
 
-/** Worlds of which anything is simulated. */
+/** Counts the seeds with at least one result. */
 function begunIn({ arms }: Study): number {
   return Math.max(0, ...arms.map(({ worlds }) => 1 + worlds.findLastIndex((world) => world !== undefined)));
 }

@@ -1,4 +1,4 @@
-/** A recommendation beside the results that it rests on, so that their page can be drawn again. */
+/** Stores a recommendation next to its results, so that their page can be rendered again. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { advisedPart, type StudyAdvice } from "../../../reports/study/advice.ts";
@@ -11,7 +11,7 @@ export function keepAdvice(folder: string, advice: StudyAdvice): void {
   writeOwn(folder, { [ADVICE_FILE]: `${JSON.stringify(advice, undefined, 2)}\n` });
 }
 
-/** The recommendation in a folder and what of the study it is about; the study alone where none rests on these results. */
+/** Loads a folder's recommendation and the part of the study that it covers; the study alone if none matches these results. */
 export function adviceIn(folder: string, study: Study): { readonly study: Study; readonly advice?: StudyAdvice } {
   const file = join(folder, ADVICE_FILE);
   if (!existsSync(file)) return { study };

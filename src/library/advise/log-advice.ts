@@ -1,4 +1,4 @@
-/** Advice on a log, all the way: for programs. */
+/** Public API implementation of advice on a log. */
 import { join } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import { DATE_ORDERS, type Wishes } from "../../files/log/wishes.ts";
@@ -14,44 +14,44 @@ import { type RadiosCompared, radiosCompared, readLog, recommended } from "./log
 import type { Stage } from "./rounds.ts";
 import { problemSentences, type Said, SaidError, understood } from "./said.ts";
 
-/** How far advice is. */
+/** Progress of an advice run. */
 export interface AdviseProgress extends SweepProgress {
-  /** Settings are tried; the best are judged; other things are varied; something breaks. A stage may come again. */
+  /** Search, confirmation, sensitivity analysis or faults. Stages can repeat. */
   readonly stage: Stage;
 }
 
-/** The options of `resonance advise` for logs, by the same names and written as there. */
+/** The options of `resonance advise` for logs, with the same names and syntax. */
 export interface AdviseOptions<Radio extends string = string>
   extends Omit<Said, "radio">,
     Pick<Wishes, "timestamp" | "value" | "event" | "timezone" | "decimal"> {
   /** "wifi", "lora", "ble" or "ieee802154"; "any" compares all radios. */
   readonly radio?: Radio | undefined;
-  /** Column of the nodes' names. */
+  /** Column with the node names. */
   readonly node?: string | undefined;
-  /** The quantity to read, where one column holds several. */
+  /** The quantity to read, if one column holds several. */
   readonly metric?: string | undefined;
   /** Whether 03/04 is in April ("dmy") or in March ("mdy"). */
   readonly dateOrder?: keyof typeof DATE_ORDERS | undefined;
   /** The unit of the readings: "°C". */
   readonly unit?: string | undefined;
-  /** Folder for scenario, results and page; advice that it holds is continued. Left out: nothing is kept. */
+  /** Folder for scenario, results and page; advice stored there is resumed. By default nothing is saved. */
   readonly out?: string | undefined;
-  /** Whether the log travels with the page. */
+  /** Whether to include the log with the page. */
   readonly withLog?: boolean | undefined;
-  /** Is told after each simulation how far the advice is. */
+  /** Called after each simulation. */
   readonly onProgress?: ((progress: AdviseProgress) => void) | undefined;
-  /** Is told what the command says on the way, a sentence at a time: how the log was understood, a first answer. */
+  /** Called with each status message of the command, such as how the log was parsed or a preliminary answer. */
   readonly onNote?: ((sentence: string) => void) | undefined;
-  /** Ends the threads. What is finished stays in `out`, and the same call goes on from there. For an answer in time, set `time`. */
+  /** Stops the workers. Finished runs stay in `out`, and the same call resumes from them. To get an answer by a deadline, use `time`. */
   readonly signal?: AbortSignal | undefined;
 }
 
 type Compared = RadiosCompared["document"];
 
-/** All radios compared on one log, the best first. */
+/** All radios compared on one log, best first. */
 export interface RadioComparison extends Omit<Compared, "radios"> {
   readonly radios: readonly (Omit<Compared["radios"][number], "scenario"> & {
-    /** Its file in `out`; `null` where nothing was kept. */
+    /** Its file in `out`; `null` if nothing was saved. */
     readonly scenario: string | null;
   })[];
 }
@@ -59,11 +59,14 @@ export interface RadioComparison extends Omit<Compared, "radios"> {
 interface Asked {
   readonly options: AdviseOptions;
   readonly folder: string;
-  /** When it was asked, by the clock of `performance`: reading the log takes time, too. */
+  /** `performance.now()` at the call, so that reading the log counts towards the time limit. */
   readonly startMs: number;
 }
 
-/** @throws {SaidError | SettingError | SweepStoreError | NothingKnownError} */
+/**
+ * Reads a log and recommends a protocol or compares radios.
+ * @throws {SaidError | SettingError | SweepStoreError | NothingKnownError}
+ */
 export async function adviceFor(
   log: string,
   { options, folder, startMs }: Asked,
@@ -97,7 +100,7 @@ export async function adviceFor(
     }
     return advice;
   } catch (error) {
-    // Nobody has seen the scenario that it is about.
+    // The user has not seen the generated scenario, so refer to options.
     throw error instanceof ScenarioError ? new SaidError(problemSentences(error.problems).join("\n")) : error;
   }
 }

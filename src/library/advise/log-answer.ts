@@ -1,4 +1,4 @@
-/** Answers a question about a log on the disk by simulations that a folder keeps: with a recommendation, or a comparison of all radios. */
+/** Produces a recommendation or radio comparison for a log file, storing the simulations in a folder. */
 import { relative, resolve, sep } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import { printable } from "../../../reports/text.ts";
@@ -18,37 +18,43 @@ import { Runs, type RunsOptions } from "./runs.ts";
 import { firstWords, pageAdviceOf } from "./words.ts";
 
 export interface AnswerOptions extends Omit<RunsOptions, "code"> {
-  /** Is told on the way what is known already. */
+  /** Receives interim results. */
   readonly tell: Tell;
 }
 
-/** A recommendation: all of it, and as plain data. */
+/** A recommendation, in full and as plain data. */
 export interface Recommended {
   readonly advised: Advised;
-  /** What was taken for granted since nobody said it. */
+  /** Defaults that were applied. */
   readonly assumed: readonly Assumed[];
   readonly advice: StudyAdvice;
 }
 
-/** @throws {ScenarioError | SweepStoreError | NothingKnownError} */
+/**
+ * Recommends a protocol for a log.
+ * @throws {ScenarioError | SweepStoreError | NothingKnownError}
+ */
 export async function recommended(question: LogQuestion, { tell, ...options }: AnswerOptions): Promise<Recommended> {
   const { drafted, deployment, mayMiss, alike } = seenFrom(options.folder, question);
   const onFirst = (first: Advised) => tell(firstWords(first));
   const code = await codeIdentity();
   const advised = await advise(drafted, { ...options, deployment, mayMiss, onFirst, code });
   const assumed = assumedOf(advised.question, deployment, alike);
-  // Who reads a page types no options.
+  // The page omits command-line flags.
   return { advised, assumed, advice: pageAdviceOf(advised, wordsOf(assumed)) };
 }
 
-/** All radios compared: all of it, and as plain data. */
+/** A radio comparison, in full and as plain data. */
 export interface RadiosCompared {
   readonly compared: Compared;
   readonly assumed: readonly Assumed[];
   readonly document: ReturnType<typeof comparedDocument>;
 }
 
-/** @throws {ScenarioError | SweepStoreError} */
+/**
+ * Compares all radios on a log.
+ * @throws {ScenarioError | SweepStoreError}
+ */
 export async function radiosCompared(
   question: LogQuestion,
   { tell, ...options }: AnswerOptions,
@@ -59,13 +65,13 @@ export async function radiosCompared(
     onLeftOut: (leftOut) => leftOutWords(leftOut).map(printable).forEach(tell),
   });
   const [first] = compared.ways;
-  // The table tells the boards.
+  // The table already lists the boards.
   const all = first === undefined ? [] : assumedOf(first.question, deployment, alike);
   const assumed = all.filter(([, flag]) => flag !== "--board");
   return { compared, assumed, document: comparedDocument(compared, wordsOf(assumed)) };
 }
 
-/** People name the module of a board from the working directory, a scenario from its own folder. */
+/** Users give a board module relative to the working directory; a scenario needs it relative to its own folder. */
 function seenFrom(folder: string, question: LogQuestion): LogQuestion {
   const { deployment } = question;
   if (!isModulePath(deployment.board)) return question;
@@ -83,14 +89,17 @@ function wordsOf(assumed: readonly Assumed[]): readonly string[] {
 export interface AdviseOptions extends RunsOptions, AdviceAsked {}
 
 /**
- * The same as {@link advised}; files that the scenario names are relative to the folder of results.
+ * Runs {@link advised} in a result folder, to which the scenario's paths are relative.
  * @throws {ScenarioError | SweepStoreError | NothingKnownError}
  */
 export function advise(drafted: FreeSettings, options: AdviseOptions): Promise<Advised> {
   return keptIn(options, (runs) => advised(drafted, options, runs));
 }
 
-/** The same for {@link comparedRadios}. @throws {ScenarioError | SweepStoreError} */
+/**
+ * Runs {@link comparedRadios} in a result folder.
+ * @throws {ScenarioError | SweepStoreError}
+ */
 export function adviseRadios(drafted: FreeSettings, options: RunsOptions & ComparisonAsked): Promise<Compared> {
   return keptIn(options, (runs) => comparedRadios(drafted, options, runs));
 }
@@ -104,19 +113,21 @@ async function keptIn<A>(options: RunsOptions, work: (runs: Rounds) => Promise<A
   }
 }
 
-/** A log that is to be read. */
 export interface LogAsked {
   readonly log: string;
-  /** In which the scenario will lie. */
+  /** The scenario's folder. */
   readonly folder: string;
   readonly wishes: Wishes;
-  /** Of the readings. */
+  /** Unit of the readings. */
   readonly unit: string | undefined;
-  /** As many as somebody has said. */
+  /** The user's node count, if given. */
   readonly nodes: number | undefined;
 }
 
-/** Drafts a scenario for a log, and tells how the log was understood. @throws {SettingError} where it is none */
+/**
+ * Drafts a scenario for a log, and reports how the log was parsed.
+ * @throws {SettingError} if the file is not a log
+ */
 export function readLog({ log, folder, wishes, unit, nodes }: LogAsked, tell: Tell, value = wishes.value): Drafted {
   const readsAll = (alike: readonly string[]) => ownColumnsIn({ alike }, nodes) !== undefined;
   const draft = draftScenario(log, openLog(log), { wishes: { ...wishes, value }, unit, folder, readsAll });

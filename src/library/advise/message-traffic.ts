@@ -1,4 +1,4 @@
-/** What sending a log's messages takes, by the log alone: how many are left to send, their bytes, and what that keeps from the gateway. */
+/** Traffic of a text log under each filter, computed without simulation: messages, bytes and information lost. */
 import { count, roughly } from "../../../reports/number.ts";
 import { listWords } from "../../../reports/protocols/words.ts";
 import type { TextTable } from "../../../sim/base/texts.ts";
@@ -7,20 +7,23 @@ import type { Tried } from "./thresholds.ts";
 
 type Log = Pick<Readings, "series" | "alarms" | "durationUs">;
 
-/** What is sent of a log, were every message to arrive at once. */
+/** What a filter sends of a log, assuming instant, lossless delivery. */
 export interface Sent {
-  /** The texts, by their numbers. */
+  /** Indices of the texts sent. */
   readonly texts: readonly number[];
-  /** Of each alarm, whether it is heard of. */
+  /** Per alarm, whether it is reported. */
   readonly noticed: readonly boolean[];
-  /** The longest time from the end of an alarm that is heard of to the next message, µs. */
+  /** Longest time from the end of a reported alarm to the next message. */
   readonly staleUs: number;
 }
 
-/** A threshold of Resonance, tried on the log. */
+/** A Resonance threshold evaluated on the log. */
 export type TriedTexts = Tried & Pick<Sent, "staleUs">;
 
-/** @param isSent whether a text goes after the last one that went; `undefined`: none did */
+/**
+ * Applies a send filter to a log.
+ * @param isSent whether to send a text, given the last one sent (`undefined` at first)
+ */
 export function sendOn(log: Log, isSent: (text: number, last: number | undefined) => boolean): Sent {
   const texts: number[] = [];
   let staleUs = 0;
@@ -44,13 +47,10 @@ export function sendOn(log: Log, isSent: (text: number, last: number | undefined
   return { texts, noticed, staleUs };
 }
 
-/** A code of one byte tells so many texts apart. */
+/** Distinct values of a one-byte code. */
 const CODES = 256;
 
-/**
- * Whether nodes can know all texts beforehand, so that a code says which: one byte is enough, and the second half of the log brings
- * no new one. Own choice.
- */
+/** Whether a fixed codebook works: one byte suffices, and the log's second half has no new text. Our choice. */
 export function hasCodes({ texts }: TextTable, series: readonly Series[]): boolean {
   if (texts.length > CODES) return false;
   const rows = series.flatMap(({ timesUs, values }) => Array.from(values, (text, i) => ({ text, us: timesUs[i]! })));
@@ -58,17 +58,16 @@ export function hasCodes({ texts }: TextTable, series: readonly Series[]): boole
   return new Set(early.map(({ text }) => text)).size === texts.length;
 }
 
-/** One way to send less than everything. */
 interface Way extends Pick<Sent, "noticed" | "staleUs"> {
   readonly how: string;
   readonly messages: number;
-  /** Of texts; `undefined` where vectors travel. */
+  /** Bytes of text; `undefined` if vectors are sent. */
   readonly bytes?: number;
 }
 
 /**
- * What each way leaves to send, and what that costs, a sentence each.
- * @param resonance with the threshold that is compared; `undefined`: nobody knows what matters, so that nothing is to be left out
+ * Describes the traffic left by each filter and what it loses.
+ * @param resonance the threshold to compare; `undefined` if no events are defined, so nothing may be filtered
  */
 export function trafficWords(texts: TextTable, log: Log, resonance: TriedTexts | undefined): readonly string[] {
   const utf8 = new TextEncoder();
@@ -95,11 +94,11 @@ export function trafficWords(texts: TextTable, log: Log, resonance: TriedTexts |
   return [`Of the log’s ${whole}, ${listWords(left)} are left to send.`, ...priceWords(ways, all), ...codes];
 }
 
-/** What is lost by leaving messages out; nothing where nothing is. */
+/** Describes what filtering loses, if anything. */
 function priceWords(ways: readonly Way[], all: Way): readonly string[] {
   const prices = ways.flatMap(({ how, noticed, staleUs }) => {
     const missed = noticed.filter((isNoticed) => !isNoticed).length;
-    // Who sends everything learns of an end as late as the machine writes again.
+    // Even unfiltered, an alarm's end is only seen with the next log entry.
     const late =
       staleUs > all.staleUs ? [`an alarm stays raised for up to ${roughly(staleUs / 1e6)} after its end`] : [];
     const lost =

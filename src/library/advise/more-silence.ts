@@ -1,4 +1,4 @@
-/** What would be missed if nodes said less: the first threshold at which silence costs alarms, by the log alone. */
+/** The finest threshold at which suppression misses alarms, computed from the log alone. */
 import { count } from "../../../reports/number.ts";
 import type { Written } from "../../scenario/sweep/axis.ts";
 import { thresholdOf } from "./choice.ts";
@@ -6,22 +6,19 @@ import type { Judged } from "./judge.ts";
 import { isWithin } from "./parts.ts";
 
 export interface MoreSilence {
-  /** The change that is no longer reported, and how a scenario writes it. */
+  /** The threshold, and its scenario path and value. */
   readonly change: number;
   readonly path: string;
   readonly value: Written;
-  /** So many of the log's alarms would be missed, also if every message arrived. */
+  /** Alarms of the log missed even with lossless delivery. */
   readonly missed: number;
   readonly of: number;
 }
 
-/** Whose silence is asked about: the protocol that lives by it. */
+/** The protocol examined, since it relies on suppression. */
 export const SILENT = "resonance";
 
-/**
- * The finest threshold with which Resonance misses an alarm that was simulated; `undefined` where there is none, or no protocol of that
- * name.
- */
+/** Finds the finest threshold at which Resonance misses a simulated alarm; `undefined` if there is none, or no such protocol. */
 export function moreSilence({ question, parts }: Pick<Judged, "question" | "parts">): MoreSilence | undefined {
   const { alarms } = question.readings;
   const isSimulated = alarms.map(({ startUs }) => isWithin(parts, startUs));

@@ -1,4 +1,4 @@
-/** Whether there are sockets for relays, and how radios can listen then: that decides more than the protocol does. */
+/** Power supply of relays and the resulting duty-cycling options, which matter more than the protocol. */
 import type { FileTexts } from "../../experiment/build/file-texts.ts";
 import { strayNodes } from "../../experiment/build/hearing.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
@@ -12,28 +12,25 @@ import type { Request } from "../command.ts";
 import { openScenarioText } from "../scenario-file.ts";
 import type { Choice } from "./choice.ts";
 
-/** How the nodes of a network are powered, and what their radios can choose. */
+/** How a network's nodes are powered, and their radio's options. */
 export interface Plant {
   /**
-   * `sockets`: relays are on the mains and always listen, all others sleep; `batteries`: all nodes have batteries, and each relays;
-   * `direct`: each reaches a gateway itself, so that all can sleep.
+   * `sockets`: relays are mains-powered and always on, other nodes sleep. `batteries`: all nodes run on batteries and relay. `direct`: all
+   * reach a gateway in one hop and sleep.
    */
   readonly kind: "sockets" | "batteries" | "direct";
-  /** What to buy, in a few words. */
+  /** Short description of the hardware to buy. */
   readonly hardware: string;
   readonly radio: Choice;
-  /** Of each value of `radio`: after so long a node that has nothing to say sends a frame all the same, µs. */
+  /** Per value of `radio`, the interval at which an idle node still sends a frame. */
   readonly signsUs: readonly number[];
 }
 
-/**
- * From Contiki's eight checks a second on, doubled; the search ends at half a minute, since a node should hear within that time what
- * its gateway has to say. Own choice.
- */
+/** Doubling from Contiki's 8 Hz channel check rate up to half a minute, the longest acceptable downlink latency. Our choice. */
 const INTERVALS = ["125 ms", "250 ms", "500 ms", "1 s", "2 s", "4 s", "8 s", "16 s", "32 s"];
 /**
- * OpenThread's default comes first: a poll every 236 s (data_poll_sender.cpp). Telink's SDK for Zigbee polls every 20 s; with Nordic's,
- * synchronised nodes of Thread listen once a second, and their clocks keep step by a frame every 20 s.
+ * OpenThread's default comes first: a poll every 236 s (data_poll_sender.cpp). Telink's Zigbee SDK polls every 20 s. With Nordic's,
+ * synchronised Thread nodes listen once a second and resynchronise with a frame every 20 s.
  */
 const LEAVES = [
   { leaves: { kind: "sleepy-leaf", pollInterval: "236 s" }, words: "poll every 4 min", signUs: 236e6 },
@@ -49,13 +46,13 @@ const SLEEPING = {
   },
   signsUs: LEAVES.map(({ signUs }) => signUs),
 };
-/** Both have the simulated radio, and end devices that sleep. */
+/** Both use the simulated radio and have sleepy end devices. */
 const SLEEPERS = "Thread or Zigbee nodes";
 const SOCKETS: Plant = { kind: "sockets", hardware: SLEEPERS, ...SLEEPING };
 const DIRECT: Plant = { kind: "direct", hardware: SLEEPERS, ...SLEEPING };
 export const BATTERIES: Plant = {
   kind: "batteries",
-  // Neither Thread nor Zigbee lets nodes sleep that relay.
+  // Neither Thread nor Zigbee lets relays sleep.
   hardware: "IEEE 802.15.4 nodes with Contiki",
   radio: {
     path: "radio.listening.interval",
@@ -65,38 +62,45 @@ export const BATTERIES: Plant = {
   signsUs: INTERVALS.map(() => Number.POSITIVE_INFINITY),
 };
 
-/** @param hasSockets as people say; `undefined`: nobody said it @param relays how many nodes others need; `undefined`: not known */
+/**
+ * Chooses the plan for a mesh network.
+ * @param hasSockets whether relays have mains power; `undefined` if unspecified
+ * @param relays number of relays needed; `undefined` if unknown
+ */
 export function plantOf(hasSockets: boolean | undefined, relays: number | undefined): Plant {
   if (relays === 0 && hasSockets !== true) return DIRECT;
   return hasSockets === false ? BATTERIES : SOCKETS;
 }
 
-/** Devices that speak to gateways only: none relays, and all sleep. @param hardware what to buy, in a few words */
+/**
+ * The plan for a star network: no device relays, and all sleep.
+ * @param hardware short description of what to buy
+ */
 export function plantOfDevices({ path, value, words }: DeviceSetting, hardware: string): Plant {
   const radio = { path, values: [value], words: [words] };
   return { kind: "direct", hardware, radio, signsUs: [Number.POSITIVE_INFINITY] };
 }
 
-/** The shortest of `signsUs` among these values of `radio`. */
+/** The shortest keep-alive interval among these values of `radio`. */
 export function signOf({ radio, signsUs }: Plant, values: readonly Written[]): number {
   return Math.min(...values.map((value) => signsUs[radio.values.indexOf(value)]!));
 }
 
-/** The settings of a world with its nodes powered so. */
+/** Applies a power plan to a scenario's settings. */
 export function worldIn({ kind }: Plant, world: FreeSettings): FreeSettings {
   const { mains: _mains, ...nodes } = world.nodes as FreeSettings;
   const { listening: _listening, leaves: _leaves, ...radio } = (world.radio ?? {}) as FreeSettings;
-  // Where nobody has to relay, nobody does: a node with a battery of its own would else pass on what another sends by a weak link.
+  // Restrict relaying to mains-powered nodes; otherwise a battery node would relay for a neighbour with a weak link.
   if (kind !== "batteries") return { ...world, nodes: { ...nodes, mains: "relays" }, radio };
   return { ...world, nodes, radio: { ...radio, listening: { kind: "lpl", interval: INTERVALS[0] } } };
 }
 
-/** Worlds that are looked at for relays: distances are the same in all, what weakens a link is not. Own choice. */
+/** Seeds for counting relays: they share distances but differ in link attenuation. Our choice. */
 const SEEDS = ["look 1", "look 2", "look 3", "look 4"];
 
 /**
- * How many nodes others need to reach a gateway, in the worst of a few worlds; `undefined` where some reach none.
- * @param count of the nodes
+ * Relays needed in the worst of a few seeds; `undefined` if some nodes reach no gateway.
+ * @param count number of nodes
  */
 export function relaysIn(world: FreeSettings, count: number, request: Request): number | undefined {
   return worstOf(worldIn(SOCKETS, world), count, request, ({ world: { nodes } }) => {
@@ -104,7 +108,7 @@ export function relaysIn(world: FreeSettings, count: number, request: Request): 
   });
 }
 
-/** How many nodes do not reach a gateway themselves, in the worst of a few worlds; `undefined` where it is most of them. */
+/** Nodes without a direct link to a gateway, in the worst of a few seeds; `undefined` if that is most of them. */
 export function straysIn(world: FreeSettings, count: number, request: Request, worlds?: number): number | undefined {
   return worstOf(world, count, request, strayNodes, worlds);
 }
@@ -126,7 +130,7 @@ function worstOf(
   return counts.includes(undefined) ? undefined : Math.max(...(counts as readonly number[]));
 }
 
-/** A scenario with the network of a world, and nothing that takes long to read. */
+/** A minimal scenario with the same network and no log to load. */
 export function siteText({ nodes, radio, channel }: FreeSettings, count: number): string {
   return JSON.stringify({
     ...{ title: "relays", duration: "1 min", sensor: { kind: "vibration", every: "1 min" }, protocols: { mqtt: {} } },
@@ -134,7 +138,7 @@ export function siteText({ nodes, radio, channel }: FreeSettings, count: number)
   });
 }
 
-/** `undefined` where most nodes reach no gateway. */
+/** `undefined` if most nodes reach no gateway. */
 function builtOf(scenario: Scenario, text: FileTexts): BuiltWorld | undefined {
   try {
     return buildWorld(scenario, text);

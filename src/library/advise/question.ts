@@ -1,4 +1,4 @@
-/** What is to be found out for a log: the world of its nodes, and the settings that protocols can choose there. */
+/** The problem to solve for a log: its network and the settings that protocols can tune. */
 import { buildSensor } from "../../experiment/build/sensor.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
@@ -21,33 +21,33 @@ import { measureOf } from "./thresholds.ts";
 export interface Question extends AboutLog {
   /** The scenario without protocols. */
   readonly world: FreeSettings;
-  /** How its nodes are powered; what their radios can choose is the first of `choices`. */
+  /** Power supply. Its radio options are the first of `choices`. */
   readonly plant: Plant;
-  /** How many nodes others need to reach a gateway, each of which would need a socket; `undefined`: not known. */
+  /** Relays needed, each of which would need mains power; `undefined` if unknown. */
   readonly relays: number | undefined;
   /** Share of the alarms that may be missed. */
   readonly mayMiss: number;
-  /** Where the part of the log begins that judges what the part before has chosen, µs; `undefined`: all of it does both. */
+  /** Start of the held-out part of the log, which validates settings tuned on the earlier part; `undefined`: the whole log serves both. */
   readonly judgingFromUs: number | undefined;
   readonly sensorUnit: string | undefined;
   readonly nodes: number;
   /** The log holds texts instead of readings. */
   readonly isOfTexts?: true;
-  /** Where a radio has several ways to carry messages, the name of each protocol's. */
+  /** Link technology per protocol, if the radio has several. */
   readonly over?: { readonly [protocol: string]: string };
 }
 
-/** Of the world of the first look, which is the one that is checked; those that judge are others. */
+/** Seed for validating the scenario and for the search. Confirmation uses other seeds. */
 export const LOOK_SEED = "first look";
-/** The encoder's range has this share of the log's span to spare on either side. Own choice. */
+/** Margin on either side of the encoder's range, as a share of the log's span. Our choice. */
 const SPARE = 0.1;
-/** Of the encoder, where the draft names no other. */
+/** Default encoder dimensions. */
 const DIMENSIONS = 384;
 
 /**
- * Checks the world and looks at the log.
- * @param drafted a scenario for the log, as written; its protocols, encoder and duration are set aside
- * @param file where it will stand: files that it names are relative to it
+ * Validates the scenario and analyses the log.
+ * @param drafted scenario for the log; its protocols, encoder and duration are ignored
+ * @param file its future path, to which file names are relative
  * @throws {ScenarioError}
  */
 export function questionOf(drafted: FreeSettings, deployment: Deployment, file: string, mayMiss: number): Question {
@@ -109,7 +109,7 @@ function hardwareOf({ nodes }: FreeSettings, ways: readonly KnownWay[]): string 
   return `${boardName(String(board))} boards with ${names.join(" or ")}`;
 }
 
-/** @throws {ScenarioError} where some devices reach no gateway, and none relays. Where it is most of them, building the world says so. */
+/** @throws {ScenarioError} if some devices of a star network reach no gateway. If most do not, building the world reports it. */
 function checkReach(
   strays: number | undefined,
   { well, request, count }: { readonly well: OpenedScenario; readonly request: Request; readonly count: number },
@@ -120,7 +120,7 @@ function checkReach(
   throw new ScenarioError([setupProblem(request, well.scenario, error)]);
 }
 
-/** The same question where nodes are powered otherwise. */
+/** The same question with another power plan. */
 export function inPlant(question: Question, plant: Plant): Question {
   const own = question.choices.filter((choice) => choice !== question.plant.radio);
   return { ...question, plant, world: worldIn(plant, question.world), choices: [plant.radio, ...own] };
@@ -135,12 +135,12 @@ function opened(world: FreeSettings, request: Request): OpenedScenario {
   return required(openScenarioText(JSON.stringify({ ...world, protocols: { mqtt: {} } }), request));
 }
 
-/** As many as the scenario says, or as its log tells apart. */
+/** The scenario's node count, or else the number of sensors in its log. */
 function nodesIn({ scenario: { settings }, text }: OpenedScenario): number {
   return settings.nodes.count ?? buildSensor(settings.sensor, text).nodeNames?.length ?? 1;
 }
 
-/** The encoder's: all readings and limits, with some to spare. */
+/** Covers all readings and alarm limits, with a margin. */
 function rangeOf({ series }: Readings): readonly [number, number] {
   const limits = series.flatMap(({ alarm }) =>
     [alarm?.above, alarm?.below, ...(alarm?.outside ?? [])].filter((limit) => limit !== undefined),

@@ -1,4 +1,4 @@
-/** A log's readings, as the nodes of a scenario have them. */
+/** A log's readings and alarms, as the scenario's nodes sense them. */
 import type { SensorSeries } from "../../../models/sensor/sensor.ts";
 import type { AlarmRule } from "../../experiment/beliefs/alarm.ts";
 import { EventSearch } from "../../experiment/beliefs/events.ts";
@@ -12,46 +12,44 @@ import type { OpenedScenario } from "../scenario-file.ts";
 
 /** One sensor's readings. */
 export interface Series {
-  /** What the log calls the sensor, where it tells several apart. */
+  /** The sensor's name, if the log has several. */
   readonly name?: string | undefined;
-  /** µs since the beginning, rising. */
+  /** Ascending, from the start of the log. */
   readonly timesUs: Float64Array;
   readonly values: Float64Array;
-  /** When a reading is an alarm; `undefined`: never. */
+  /** `undefined`: no alarms. */
   readonly alarm: AlarmRule | undefined;
-  /** Beliefs so near a reading are right; left out: only the reading itself is. */
+  /** Largest error at which the sink's estimate counts as correct; default: exact. */
   readonly tolerance?: number | undefined;
 }
 
-/** An alarm of the log. */
 export interface LogAlarm {
-  /** Position of the sensor. */
+  /** Index of the sensor. */
   readonly series: number;
-  /** µs since the beginning. */
+  /** From the start of the log. */
   readonly startUs: number;
   readonly endUs: number;
-  /** The reading before it; NaN where there was none. */
+  /** The preceding reading, or NaN. */
   readonly before: number;
 }
 
 export interface Readings {
-  /** One for each sensor that the log tells apart. */
+  /** One per sensor in the log. */
   readonly series: readonly Series[];
-  /** Sensor by sensor, in the order of time; each once, however many nodes read it. */
+  /** By sensor, then by time. Each appears once, however many nodes read it. */
   readonly alarms: readonly LogAlarm[];
-  /** Readings of all nodes together, over the whole log. */
+  /** Total readings of all nodes. */
   readonly samples: number;
-  /** Length of the log. */
   readonly durationUs: number;
-  /** From one reading of a sensor to the next, as a rule; left out for texts. */
+  /** Typical sampling period; absent for texts. */
   readonly periodUs?: number;
-  /** An alarm that arrives so long after its end still counts. */
+  /** An alarm still counts if it arrives within this time after its end. */
   readonly graceUs: number;
 }
 
 /**
- * Builds the scenario's world, which checks it, and reads what its nodes sense.
- * @throws {ScenarioError} where the world cannot be built: a log that cannot be read, nodes too far apart
+ * Builds (and so validates) the scenario's world and reads its sensors.
+ * @throws {ScenarioError} if that fails, e.g. for an unreadable log or nodes too far apart
  */
 export function readingsOf(
   { scenario, text }: OpenedScenario,
@@ -61,7 +59,7 @@ export function readingsOf(
     const { world, audience, encoding } = buildWorld(scenario, text);
     const { nodes } = world;
     const sensing = nodes.flatMap(({ sensor }, node) => (sensor === undefined ? [] : [{ sensor, node }]));
-    // Further nodes have the same readings, each from another place in the log on.
+    // Further nodes replay the same readings at other offsets.
     const { nodeNames, durationUs = world.durationUs, periodUs } = buildSensor(scenario.settings.sensor, text);
     const own = sensing.slice(0, nodeNames?.length ?? 1);
     const series = own.map(({ sensor, node }, number): Series => {
@@ -76,7 +74,10 @@ export function readingsOf(
   });
 }
 
-/** The events of a log's sensor, as the truth of a run has them. @param number of the sensor */
+/**
+ * A sensor's events, as in a run's ground truth.
+ * @param number index of the sensor
+ */
 function alarmsOf(
   sensor: SensorSeries,
   number: number,

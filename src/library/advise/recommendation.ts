@@ -1,4 +1,4 @@
-/** What a study of the best settings recommends: by the verdict that a sweep of the same scenario gives. */
+/** Derives a recommendation from a study, by the same criteria as a sweep of its scenario. */
 import { gaugeOf } from "../../../reports/protocols/gauge.ts";
 import type { Summary } from "../../../reports/protocols/summary.ts";
 import { sitesOf } from "../../../reports/study/sites.ts";
@@ -13,32 +13,31 @@ import { type Choice, thresholdOf } from "./choice.ts";
 import { type Ranking, toTake } from "./equals.ts";
 import type { Question } from "./question.ts";
 
-/** What a protocol is to do. */
+/** Recommended settings of one protocol. */
 export interface Advice {
-  /** What radios do: "listen every 500 ms". */
+  /** Duty cycling: "listen every 500 ms". */
   readonly radio: string;
   /** Further settings, in words: "at QoS −1". */
   readonly further: readonly string[];
-  /** Which changes are reported, in the sensor's unit; `undefined`: every reading is. */
+  /** Reporting threshold in the sensor's unit; `undefined`: report every reading. */
   readonly change: number | undefined;
 }
 
 export interface Recommendation extends Ranking {
   readonly study: Study;
   readonly answer: Answer;
-  /** How each protocol is to be set. */
   readonly adviceFor: (one: Summary) => Advice;
-  /** The protocol that the answer says to take; `undefined` where nothing has a result. */
+  /** The recommended protocol; `undefined` if there are no results. */
   readonly taken: Summary | undefined;
-  /** What became of the log's alarms with it. */
+  /** Outcome of the log's alarms with that protocol. */
   readonly alarms: readonly LoggedAlarm[];
 }
 
 export interface JudgeOptions {
   readonly question: Question;
-  /** Settings that all arms of the study have, beside those that they chose. */
+  /** Settings common to all arms. */
   readonly fixed: Parameters;
-  /** Whether no more worlds will come. */
+  /** Whether no more seeds will be run. */
   readonly isSpent: boolean;
 }
 
@@ -51,7 +50,7 @@ export function recommendationIn(study: Study, { question, fixed, isSpent }: Jud
   const taken = toTake({ ...site, gauge });
   return {
     ...site,
-    // Tables, films and files begin with what the answer says to take.
+    // Tables, animations and files list the recommended protocol first.
     best: taken === undefined ? site.best : [taken, ...site.best.filter((one) => one !== taken)],
     gauge,
     study,
@@ -78,12 +77,12 @@ function adviceOf({ protocol, choices }: Arm, fixed: Parameters, question: Quest
   };
 }
 
-/** The protocols that the table has a column for, the best first. */
+/** The protocols shown in the table, best first. */
 export function tabled({ best, answer }: Pick<Recommendation, "best" | "answer">): readonly Summary[] {
   return best.filter(({ arm }) => sideOf(arm) !== "other" || answer.recommended.includes(arm.id));
 }
 
-/** Worlds of which all is simulated. */
+/** Counts the seeds simulated for all arms. */
 export function doneIn({ arms, seeds }: Study): number {
   return seeds.filter((_, position) => arms.every(({ worlds }) => worlds[position] !== undefined)).length;
 }

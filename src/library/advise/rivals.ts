@@ -1,4 +1,4 @@
-/** The protocols that are tried on a log of readings, each with the settings that it can choose. */
+/** The protocols tried on a log of readings, and their tunable settings. */
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Written } from "../../scenario/sweep/axis.ts";
 import type { Choice } from "./choice.ts";
@@ -6,7 +6,7 @@ import type { Readings } from "./readings.ts";
 import { type Counting, type Measure, passing, type Told, type Tried, triedOn } from "./thresholds.ts";
 
 export interface Rivals {
-  /** Protocols by name, each with the first of its settings. */
+  /** By name, each with its initial settings. */
   readonly protocols: { readonly [name: string]: FreeSettings };
   readonly choices: readonly Choice[];
 }
@@ -14,22 +14,22 @@ export interface Rivals {
 export interface RivalsOptions {
   readonly measure: Measure;
   readonly mayMiss: number;
-  /** Which of the log's alarms choose thresholds. */
+  /** Selects the alarms used to tune thresholds. */
   readonly isChoosing: Counting;
   readonly sensorUnit: string | undefined;
-  /** The encoder's. */
+  /** The encoder's range. */
   readonly range: readonly [low: number, high: number];
   readonly dimensions: number;
 }
 
-/** For so long readings may wait to travel together: as long as a node may be silent (Zigbee2MQTT). Alarms go at once. */
+/** Longest batching delay, equal to Zigbee2MQTT's maximum reporting interval. Alarms are sent at once. */
 const BATCH = "1 h";
-/** Readings that come less often than this have nobody to wait for, µs. */
+/** Readings with a longer period are not batched. */
 const SELDOM_US = 1800e6;
-/** Those that can send readings together. */
+/** Protocols that support batching. */
 const BATCHING = ["mqtt", "mqtt-deadband", "mqtt-sn", "coap"];
 
-/** Further settings: nodes that only report need no connection with MQTT-SN, and no answer; and readings may wait for others. */
+/** Choices besides thresholds: connectionless, unacknowledged MQTT-SN (QoS −1), and batching. */
 export function furtherChoices(protocols: readonly string[], periodUs = 0): readonly Choice[] {
   const waiting = periodUs > SELDOM_US ? [] : BATCHING.filter((name) => protocols.includes(name));
   return [
@@ -42,7 +42,7 @@ export function furtherChoices(protocols: readonly string[], periodUs = 0): read
   ];
 }
 
-/** Those that report what differs from the last report by more than a threshold of theirs. */
+/** Send-on-delta protocols. */
 const DEADBANDS = {
   "mqtt-deadband": { payload: "compact" },
   "mqtt-sn": { payload: "compact" },
@@ -63,7 +63,7 @@ export function rivalsOn(readings: Readings, options: RivalsOptions): Rivals {
       sensorUnit === undefined ? change : `${change} ${sensorUnit}`,
     ),
   );
-  // An encoder has steps of its own, so that the same threshold notices less than a deadband.
+  // The encoder quantises, so the same threshold detects less than a deadband does.
   const levelled = triedOn(readings, measure, levelsOf(range, dimensions));
   const thresholds = choiceOf("protocols.resonance.threshold", levelled, (change) =>
     Number((change / (range[1] - range[0])).toPrecision(3)),
@@ -77,7 +77,7 @@ export function rivalsOn(readings: Readings, options: RivalsOptions): Rivals {
   return { protocols, choices: [...deltas, thresholds, ...furtherChoices(Object.keys(protocols), readings.periodUs)] };
 }
 
-/** Resonance tells the nearest of the levels that its encoder has (`models/encoder/level-hdc.ts`). */
+/** Resonance reports the nearest encoder level (`models/encoder/level-hdc.ts`). */
 function levelsOf([low, high]: readonly [number, number], dimensions: number): Told {
   const step = (high - low) / (dimensions / 2);
   return (reading) => low + Math.round((reading - low) / step) * step;

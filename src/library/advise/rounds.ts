@@ -1,34 +1,35 @@
-/** The simulations behind a recommendation, kept in a folder or in memory. */
+/** Interface for running the simulation stages of a recommendation, in a folder or in memory. */
 import type { Study } from "../../experiment/sweep/study.ts";
 
-/** Many settings in one world, the best of them in many, these where other things are different, and where something breaks. */
+/** `look`: search many settings with one seed. `judge`: confirm the best with many. `vary`: change assumptions. `break`: inject faults. */
 export type Stage = "look" | "judge" | "vary" | "break";
 
-/** What one stage is asked for. */
 export interface RunRequest {
-  /** Most worlds. */
+  /** Maximum number of seeds. */
   readonly seeds?: number;
   readonly isEnough?: (study: Study) => boolean;
-  /** Whether there is no answer without it: one world of it is simulated, however little time there is. */
+  /** Run at least one seed regardless of the time limit, since the answer depends on it. */
   readonly isNeeded?: boolean;
 }
 
-/** What a stage has come to. */
 export interface Ran {
   readonly study: Study;
-  /** Whether all that was asked for is simulated. */
+  /** Whether all requested runs finished. */
   readonly isWhole: boolean;
 }
 
 export interface Rounds {
-  /** Whether the time is over. */
+  /** Whether the time limit has passed. */
   readonly isOver: boolean;
-  /** The scenario of a stage, as messages and other scenarios name it. */
+  /** Path of a stage's scenario, as used in messages and other scenarios. */
   readonly fileOf: (stage: Stage) => string;
-  /** Leaves the scenario of a stage for who goes on by hand. */
+  /** Saves a stage's scenario for manual follow-up. */
   readonly write: (stage: Stage, scenario: string) => void;
   /** Runs a scenario with its sweep. */
   readonly run: (stage: Stage, scenario: string, request?: RunRequest) => Promise<Ran>;
-  /** The same for another question about the log, in the time that is left. @param name of its scenario and its results */
+  /**
+   * A runner for another question about the log, sharing the remaining time.
+   * @param name base name of its scenario and results
+   */
   readonly asideFor: (name: string) => Rounds;
 }

@@ -1,6 +1,6 @@
 /**
- * Simulates what a recommendation needs to know. What that is follows from the question alone: time only decides how much of it gets
- * done.
+ * Runs the stages of a recommendation and stores them in a folder. The question determines the runs; the time limit only determines how
+ * many finish.
  */
 import { join } from "node:path";
 import { aboutWriting, claim, writeOwn } from "../own-files.ts";
@@ -14,14 +14,14 @@ export interface RunsOptions {
   readonly folder: string;
   /** Hash of the simulation's code. */
   readonly code: string;
-  /** For how long all of it may take, s. */
+  /** Overall time limit. */
   readonly timeS: number;
   readonly onProgress?: ((stage: Stage, progress: SweepProgress) => void) | undefined;
-  /** Ends it early: what is finished counts. */
+  /** Stops early; finished runs still count. */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Of each stage, the scenario's file and the folder of results, from the folder of all. */
+/** Scenario file and result folder of each stage, relative to the output folder. */
 const PLACES: { readonly [stage in Stage]: readonly [file: string, results: string] } = {
   look: ["first-look.yaml", "first-look"],
   judge: ["scenario.yaml", "."],
@@ -29,15 +29,15 @@ const PLACES: { readonly [stage in Stage]: readonly [file: string, results: stri
   break: ["faults.yaml", "faults"],
 };
 const STAGES = Object.keys(PLACES) as readonly Stage[];
-/** Left for the page, s. */
+/** Time reserved for writing the report page. */
 const PAGE_S = 3;
-/** A timer that is set for longer ends at once. */
+/** A longer timeout would fire at once. */
 const TIMER_MAX_MS = 2 ** 31 - 1;
 
-/** Another question about the same log, whose files have its name. */
+/** Another question about the same log, with its own file names. */
 interface Aside {
   readonly name: string;
-  /** Of the first question: there is what it leaves of the time. */
+  /** Shared with the main question, and so is the time limit. */
   readonly end: AbortController;
   readonly threads: IdleThreads;
 }
@@ -45,11 +45,11 @@ interface Aside {
 export class Runs implements Rounds {
   private readonly options: RunsOptions;
   private readonly aside: Aside | undefined;
-  /** Aborted once the time is over, or by the options' signal. */
+  /** Aborted at the time limit or by the options' signal. */
   private readonly end: AbortController;
   private readonly threads: IdleThreads;
 
-  /** @throws {SweepStoreError} where the folder holds files of others by the names that are needed; nothing has been written then */
+  /** @throws {SweepStoreError} before writing anything, if unrelated files in the folder have the needed names */
   constructor(options: RunsOptions, aside?: Aside) {
     const { folder, timeS, signal } = options;
     this.options = options;
@@ -63,19 +63,18 @@ export class Runs implements Rounds {
       throw aboutWriting(error, folder);
     }
     if (aside !== undefined) return;
-    // Node collects the timer of AbortSignal.any([AbortSignal.timeout(…)]) while nobody listens: it would never end.
+    // Node garbage-collects the timer of AbortSignal.any([AbortSignal.timeout(…)]) while it has no listener, so it would never fire.
     const stop = (): void => this.end.abort();
     setTimeout(stop, Math.min(Math.max(1, timeS - PAGE_S) * 1000, TIMER_MAX_MS)).unref();
     if (signal?.aborted) stop();
     signal?.addEventListener("abort", stop, { once: true });
   }
 
-  /** The same for another question about the log, in the time that is left. @param name of its scenario and its results */
   asideFor(name: string): Runs {
     return new Runs(this.options, { name, end: this.end, threads: this.threads });
   }
 
-  /** Ends the threads, once nothing more is to be simulated. */
+  /** Stops the worker threads. */
   async close(): Promise<void> {
     await this.threads.end();
   }
@@ -101,7 +100,7 @@ export class Runs implements Rounds {
     return this.fileOf(stage);
   }
 
-  /** Runs a scenario with its sweep; what was simulated before is not simulated again. */
+  /** Runs a scenario with its sweep, reusing stored results. */
   async run(stage: Stage, scenario: string, { seeds, isEnough, isNeeded = false }: RunRequest = {}): Promise<Ran> {
     const { folder, code, onProgress, signal } = this.options;
     const file = this.write(stage, scenario);

@@ -1,4 +1,4 @@
-/** What people say of the nodes that they ask about, as texts, and what that means. */
+/** Parses and validates the options of `resonance advise`. */
 import { isModulePath } from "../../../sim/protocol/own/kind.ts";
 import { formatProblem, type ScenarioProblem } from "../../scenario/problem.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
@@ -7,31 +7,30 @@ import { ALARM_EXPECTED, alarmOf, type SaidAlarm } from "../draft/alarm.ts";
 import { areaOf, BATTERY_EXPECTED, batteryOf, type Money, moneyOf, plain, withPoints } from "../draft/amounts.ts";
 import type { Deployment } from "./deployment.ts";
 
-/** Everything is optional, and written as after the option of this name. */
+/** Raw values of the command-line options of the same names. */
 export interface Said {
-  /** Which readings matter: ">62 °C", "<5 °C or >30 °C", "10 °C in 15 min". */
+  /** Alarm rule: ">62 °C", "<5 °C or >30 °C", "10 °C in 15 min". */
   readonly alarm?: string | undefined;
-  /** How many there will be. */
   readonly nodes?: number | undefined;
-  /** Over which they are spread: "120 m x 80 m". */
+  /** Deployment area: "120 m x 80 m". */
   readonly area?: string | undefined;
-  /** What nodes are built of, as `resonance list boards` names it; or a module, from the working directory. */
+  /** A name from `resonance list boards`, or a module path relative to the working directory. */
   readonly board?: string | undefined;
-  /** A radio, one of its ways, or any. */
+  /** A radio, one of its link technologies, or "any". */
   readonly radio?: string | undefined;
   /** "CR2032", "2 AA", "2000 mAh". */
   readonly battery?: string | undefined;
   /** Gateways on mains power. */
   readonly mains?: number | undefined;
-  /** Whether there are sockets for nodes that relay; left out: the answer covers both. */
+  /** Whether relays have mains power; if omitted, both cases are covered. */
   readonly sockets?: "yes" | "no" | undefined;
   /** Share of the alarms that may be missed: "1 %". */
   readonly mayMiss?: string | undefined;
   /** Price of a battery: "3 €". */
   readonly batteryCost?: string | undefined;
-  /** Price of a visit that changes one: "40 €". */
+  /** Price of a visit to change one: "40 €". */
   readonly visitCost?: string | undefined;
-  /** For how long it may simulate: "3 min". */
+  /** Time limit for simulating: "3 min". */
   readonly time?: string | undefined;
 }
 
@@ -40,27 +39,27 @@ export interface Understood {
   readonly alarm: SaidAlarm | undefined;
   /** Share of the alarms that may be missed. */
   readonly mayMiss: number;
-  /** For how long the search may take, s. */
+  /** Time limit for the search. */
   readonly timeS: number;
   readonly prices: Prices | undefined;
   /** Whether all radios are to be compared. */
   readonly isAnyRadio: boolean;
 }
 
-/** What was said is not what was expected. */
+/** An invalid option value. */
 export class SaidError extends Error {
   override readonly name = "SaidError";
 }
 
-/** How long advice may take where nobody says it, s. */
+/** Default time limit. */
 const TIME_S = 180;
-/** Share of the alarms that may be missed, where nobody says it. */
+/** Default share of alarms that may be missed. */
 const MAY_MISS = "1 %";
-/** A first look takes some seconds. */
+/** The first search round takes a few seconds. */
 const TIME_MIN_S = 10;
 const US_PER_S = 1e6;
 
-/** Reads a text, or says what was expected of the option. */
+/** Parses an option's value, or throws with the expected form. */
 function read<A>(
   flag: string,
   text: string | undefined,
@@ -80,12 +79,18 @@ const quantity = (dimension: Parameters<typeof parseQuantity>[0]) => (text: stri
   return parsed.ok && parsed.value >= 0 ? parsed.value : undefined;
 };
 
-/** The rule of alarm. @throws {SaidError} */
+/**
+ * Parses `--alarm`.
+ * @throws {SaidError}
+ */
 export function alarmFrom(text: string | undefined): SaidAlarm | undefined {
   return read("--alarm", text, alarmOf, ALARM_EXPECTED);
 }
 
-/** @throws {SaidError} with the option that is wrong */
+/**
+ * Parses all options.
+ * @throws {SaidError} naming the invalid option
+ */
 export function understood(said: Said): Understood {
   const alarm = alarmFrom(said.alarm);
   const areaM = read("--area", said.area, areaOf, 'two lengths such as "120 m x 80 m"');
@@ -128,12 +133,12 @@ function pricesOf({ batteryCost, visitCost }: Said): Prices | undefined {
   return { battery: battery?.amount ?? 0, visit: visit?.amount ?? 0, currency: [...currencies][0] ?? "" };
 }
 
-/** What asks for a comparison of all. */
+/** The `--radio` value that compares all radios. */
 const ANY = "any";
 
 const RADIO_EXPECTED = `one of ${[...new Set(WAYS.map(({ radio }) => radio)), ANY].join(", ")}`;
 
-/** "wifi" has all ways of that radio, "ESP-NOW" is one; `undefined` for anything else. */
+/** "wifi" selects all link technologies of that radio, "ESP-NOW" just one; `undefined` for unknown names. */
 export function waysNamed(text: string): readonly [KnownWay, ...KnownWay[]] | undefined {
   const said = plain(text);
   const all = WAYS.filter(({ radio }) => plain(radio) === said);
@@ -141,7 +146,7 @@ export function waysNamed(text: string): readonly [KnownWay, ...KnownWay[]] | un
   return first && [first, ...others];
 }
 
-/** Settings that an option decides. */
+/** Scenario paths and the options that set them. */
 const FLAGS: readonly (readonly [path: string, flag: string])[] = [
   ["nodes.placement", "--area"],
   ["nodes.board", "--board"],
@@ -153,7 +158,7 @@ const FLAGS: readonly (readonly [path: string, flag: string])[] = [
 ];
 const TOO_FAR = "Give a smaller --area, more gateways with --mains, or more --nodes in between.";
 
-/** Sentences for people who have not seen a scenario. */
+/** Rewords scenario problems in terms of command-line options. */
 export function problemSentences(problems: readonly ScenarioProblem[]): readonly string[] {
   const sentences = problems.map((problem) => {
     const { path, found, expected, hint } = problem;
@@ -166,11 +171,9 @@ export function problemSentences(problems: readonly ScenarioProblem[]): readonly
   return [...new Set(sentences)];
 }
 
-/** What changing batteries costs. */
+/** Cost of changing one battery. */
 export interface Prices {
-  /** Of one battery. */
   readonly battery: number;
-  /** Of a visit in which one battery is changed. */
   readonly visit: number;
   /** "€"; may be empty. */
   readonly currency: string;

@@ -1,4 +1,4 @@
-/** Scenarios that answer a question, as files that people can run and change. */
+/** Generates editable scenario files for the stages of a question. */
 import { parse, stringify } from "yaml";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Parameters, Written } from "../../scenario/sweep/axis.ts";
@@ -6,25 +6,25 @@ import type { Choice } from "./choice.ts";
 import type { LogParts } from "./parts.ts";
 import type { Question } from "./question.ts";
 
-/** What is simulated of a question. */
+/** What one stage simulates. */
 export interface Part {
   readonly protocols: readonly string[];
   /** Settings that have one value for all runs. */
   readonly fixed: Parameters;
   /** Settings that are varied. */
   readonly varied: readonly Choice[];
-  /** Conditions under which combinations are left out. */
+  /** Conditions that exclude combinations. */
   readonly except?: readonly string[];
-  /** Of the log; `undefined`: all of it. */
+  /** Parts of the log; `undefined` for all of it. */
   readonly parts: LogParts | undefined;
   readonly seed: string;
-  /** Worlds of a sweep, by number or by name; `undefined`: one. */
+  /** Number or names of the seeds; default: one. */
   readonly worlds?: number | readonly string[];
 }
 
 const COMMENT = ` Written by "resonance advise". Change what you know better, then: npx resonance run FILE, or npx resonance sweep FILE`;
 
-/** The text of a scenario for a part of a question. */
+/** Renders a stage's scenario as YAML. */
 export function scenarioOf({ world, protocols }: Question, part: Part): string {
   const { title, description, seed: _seed, sensor, nodes, ...others } = world;
   const settings: { [key: string]: unknown } = {
@@ -56,20 +56,20 @@ export function scenarioOf({ world, protocols }: Question, part: Part): string {
   return `#${COMMENT}\n${stringify(whole, { lineWidth: 120, flowCollectionPadding: true })}`;
 }
 
-/** Settings that belong together are one swept value, written as "{kind: csl, period: 1 s}", and so is a list. */
+/** Parses swept values that are groups ("{kind: csl, period: 1 s}") or lists. */
 function plainOf(value: Written): unknown {
   return typeof value === "string" && /^[[{]/u.test(value) ? parse(value) : value;
 }
 
 const DAY_S = 86_400;
 
-/** A time as scenarios have it. @param us whole seconds */
+/** Formats whole seconds, given in µs, in scenario notation. */
 function timeOf(us: number): string {
   const seconds = us / 1e6;
   return seconds % DAY_S === 0 ? `${seconds / DAY_S} d` : `${seconds} s`;
 }
 
-/** The settings with another value at a path, or with none for `null`. */
+/** Copies the settings with a value set at a path; `null` removes it. */
 function changed(settings: FreeSettings, [name, ...rest]: readonly string[], value: unknown): FreeSettings {
   if (name === undefined) return settings;
   if (rest.length === 0 && value === null) {

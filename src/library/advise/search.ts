@@ -1,6 +1,6 @@
 /**
- * A first look at many settings in a few worlds: how radios should listen, then every protocol with all that it can choose, then those
- * that can win, in finer steps.
+ * Coarse-to-fine search with a few seeds: first duty cycling, then every protocol with all its settings, then the contenders in finer
+ * steps.
  */
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
@@ -14,55 +14,58 @@ import type { Ran } from "./rounds.ts";
 import { scenarioOf } from "./scenario.ts";
 import { bestOfEach, inOrder } from "./settings.ts";
 
-/** Samples of a round: some five seconds of work on a common machine. */
+/** Sample budget of a round: about 5 s on a typical machine. */
 const SAMPLES = 200_000;
 /**
- * Samples of all nodes in a world that tells whether batteries last up to their shelf life: what is left to see is whether alarms are
- * noticed. Own choice.
+ * Sample budget (all nodes) of the run that checks whether batteries reach their shelf life; beyond that, only alarm detection matters. Our
+ * choice.
  */
 export const SAMPLES_UNBEATABLE = 10_000;
 /**
- * A radio that listens seldom saves most where every node reaches its gateway, and empties batteries within months where one needs
- * others to pass its messages on: one world does not tell. Own choice.
+ * A low duty cycle saves most when all nodes reach the gateway, but drains batteries within months if one needs a relay, so one seed is not
+ * enough. Our choice.
  */
 const WORLDS = ["look 1", "look 2", "look 3", "look 4"];
 /** Thresholds of each protocol in the last round. */
 const THRESHOLDS = 3;
-/** Radios with more values than this choose in steps: first every other value, then the neighbours of the best. */
+/** Radios with more values are searched in two steps: every other value, then the neighbours of the best. */
 const RADIOS = 3;
-/** Between whom people decide. */
+/** The protocols that users decide between. */
 const SIDES = ["mqtt", "resonance"];
-/** Who stays whatever the first round says: people ask about them, and they tell what silence saves. */
+/** Never eliminated: users ask about them, and they show what suppression saves. */
 const ASKED = [...SIDES, "mqtt-deadband"];
-/** So many others stay. Own choice. */
+/** Number of other protocols kept. Our choice. */
 const OTHERS = 2;
 
 export interface Searched {
-  /** The arms of the last round, each with all settings that it could choose. */
+  /** The arms of the last round, each with all its tunable settings. */
   readonly arms: readonly Arm[];
   readonly study: Study;
-  /** What that round simulates of the log; `undefined`: all of it. */
+  /** Log parts of that round; `undefined` for the whole log. */
   readonly parts: LogParts | undefined;
   /** Whether all rounds are complete. */
   readonly isWhole: boolean;
-  /** How many protocols with settings were tried in all rounds. */
+  /** Distinct arms tried in all rounds. */
   readonly tried: number;
-  /** MQTT, where it sends everything and batteries last up to their shelf life: nobody can do better, and no more was tried. */
+  /** Set if unfiltered MQTT already reaches the batteries' shelf life, which ends the search. */
   readonly unbeatable?: Arm;
 }
 
 export interface SearchOptions {
-  /** Whether it goes on where MQTT cannot be beaten, as far as one world tells. */
+  /** Continue even if one seed shows MQTT to be unbeatable. */
   readonly isThorough?: boolean;
-  /** Is told what is known after each round. */
+  /** Called with the result so far after each round. */
   readonly onRound?: (soFar: Searched) => void;
-  /** Samples of all nodes, settings and worlds together in a round; left out: as many as a common machine simulates in some five seconds. */
+  /** Sample budget of a round (all nodes, settings and seeds); default: about 5 s of work. */
   readonly samples?: number;
-  /** In how many worlds settings are tried, 4 at most; left out: as many as it takes where nodes relay. */
+  /** Seeds per setting, at most 4; default: as many as multi-hop networks need. */
   readonly worlds?: number;
 }
 
-/** @param run runs a scenario with its sweep; the first round is the least that there can be an answer from */
+/**
+ * Searches for the best settings of each protocol.
+ * @param run runs a scenario's sweep; the first round is required for any answer
+ */
 export async function search(
   question: Question,
   run: (scenario: string, isNeeded: boolean) => Promise<Ran>,
@@ -75,7 +78,7 @@ export async function search(
     const found = await lookAt(question, { of, samples }, (text) => run(text, rounds.length === 0));
     rounds.push(found);
     const tried = new Set(rounds.flatMap(({ arms }) => arms.map(keyOf))).size;
-    // The best of a round are among those of the next, unless that was ended before it came to them.
+    // A round includes the previous round's best, unless it was stopped before reaching them.
     const isKnown = of.protocols.every((name) => found.arms.some(({ protocol }) => protocol === name));
     const known = isKnown || rounds.length === 1 ? { ...found, tried } : { ...rounds.at(-2)!, tried, isWhole: false };
     onRound?.(known);
@@ -86,7 +89,7 @@ export async function search(
       ? choice
       : { ...choice, values: choice.values.slice(-1) };
   });
-  // Radios that ask for messages seldom reach the age of their batteries most easily; those that listen themselves never do.
+  // Rarely polling radios reach the shelf life most easily; low-power listening never does.
   if (!isThorough && plant.kind !== "batteries" && SIDES.every((name) => all.includes(name))) {
     const plain = await look({
       protocols: SIDES,
@@ -100,7 +103,7 @@ export async function search(
   }
   let listening = plant.radio.values;
   if (listening.length > 1) {
-    // How a radio should listen depends little on the protocol: one that says all and one that says little find it out.
+    // The best duty cycle hardly depends on the protocol, so one chatty and one quiet protocol suffice.
     const radios = await look({
       protocols: all.filter((name) => SIDES.includes(name)),
       choices: coarsest.map((choice) => ({
@@ -126,7 +129,7 @@ export async function search(
   return await look({ protocols: best.map(({ protocol }) => protocol), choices: near, worlds });
 }
 
-/** MQTT with everything sent, where it does the work and its batteries reach in every world the age up to which lives are told. */
+/** Returns unfiltered MQTT if it meets the reliability target and reaches the lifetime cap in every run. */
 export function unbeatableIn(arms: readonly Arm[], question: Question): Arm | undefined {
   const mqtt = bestOfEach(arms, question).find(({ protocol }) => protocol === "mqtt");
   if (mqtt === undefined || failuresIn(arms, question.mayMiss).has(mqtt)) return undefined;
@@ -135,20 +138,19 @@ export function unbeatableIn(arms: readonly Arm[], question: Question): Arm | un
   return mqtt.worlds.every(isOldest) ? mqtt : undefined;
 }
 
-/** The best arm of each protocol that goes on, in the question's order. */
+/** The best arm of each protocol that advances, in the question's order. */
 export function contendersIn(arms: readonly Arm[], question: Question): readonly Arm[] {
   const others = inOrder(arms, question).filter(({ protocol }) => !ASKED.includes(protocol));
   const left = new Set([...ASKED, ...others.slice(0, OTHERS).map(({ protocol }) => protocol)]);
   return bestOfEach(arms, question).filter(({ protocol }) => left.has(protocol));
 }
 
-/** What a round tries. */
 interface Round {
   readonly protocols: readonly string[];
   readonly choices: readonly Choice[];
-  /** How many. */
+  /** Number of seeds. */
   readonly worlds: number;
-  /** Of all nodes in one world; left out: its share of a round's. */
+  /** Sample budget of one run; default: its share of the round's. */
   readonly samples?: number;
 }
 
@@ -181,7 +183,7 @@ function keyOf({ protocol, choices }: Arm): string {
   return JSON.stringify([protocol, ...Object.entries(choices).toSorted(([a], [b]) => (a < b ? -1 : 1))]);
 }
 
-/** Of settings that are the same for all, those that an arm reads. */
+/** The fixed settings that apply to an arm. */
 function ownOf(fixed: Parameters, { protocol }: Arm): Parameters {
   return Object.fromEntries(Object.entries(fixed).filter(([path]) => isRead(path, protocol)));
 }
@@ -190,18 +192,16 @@ function everyOther<T>(values: readonly T[]): readonly T[] {
   return values.length > RADIOS ? values.filter((_, place) => place % 2 === 0) : values;
 }
 
-/** The first value, the last, and one between them. */
 function spread<T>(values: readonly T[]): readonly T[] {
   const places = Array.from({ length: THRESHOLDS }, (_, i) => Math.round((i * (values.length - 1)) / (THRESHOLDS - 1)));
   return [...new Set(places)].map((place) => values[place]!);
 }
 
-/** The values that the best arms have. */
 function chosenIn({ path, values }: Choice, best: readonly Arm[]): Choice["values"] {
   return values.filter((value) => best.some(({ choices }) => choices[path] === value));
 }
 
-/** The values that the best arms have and, where there are steps between them, their neighbours. */
+/** The best arms' values, plus their neighbours if values were skipped before. */
 function around(choice: Choice, best: readonly Arm[]): Choice {
   const { values } = choice;
   const chosen = chosenIn(choice, best);
@@ -210,7 +210,7 @@ function around(choice: Choice, best: readonly Arm[]): Choice {
   return { ...choice, values: values.filter((_, place) => places.some((one) => Math.abs(one - place) <= 1)) };
 }
 
-/** How many arms a round has: each protocol over its own settings and those of all. */
+/** Sums, over protocols, the combinations of protocol-specific and common settings. */
 function armsOf(varied: readonly Choice[], protocols: readonly string[]): number {
   return protocols.reduce((sum, name) => {
     const own = varied.filter(({ path }) => isRead(path, name));

@@ -1,4 +1,4 @@
-/** Where what a cell loses by itself decides a battery's life, and no longer what the node draws. */
+/** Warns when self-discharge, rather than the node's load, limits battery life. */
 import { cells } from "../../../models/battery/cells.ts";
 import { short, yearsWords } from "../../../reports/protocols/gauge.ts";
 import { listWords } from "../../../reports/protocols/words.ts";
@@ -7,11 +7,11 @@ import { knownCatalogues } from "../../scenario/known-catalogues.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { isCutOff } from "./radios/life.ts";
 
-/** A life of which less than this share is left is told; so is a loss of more than this share of the charge. Own choices. */
+/** Warn if less than this share of the lifetime remains, or more than this share of the charge is lost. Our choices. */
 const TOLD = { lifeLeft: 0.8, chargeLost: 0.5 };
 const LI_ION = "li-ion-18650";
 
-/** The share of its charge that a battery of a scenario loses in a year. */
+/** Share of its charge that a battery loses per year. */
 function lossOf({ kind, selfDischarge }: FreeSettings): number {
   const { parameters } = knownCatalogues.batteries[kind as keyof typeof knownCatalogues.batteries];
   const loss = parseQuantity("fraction", String(selfDischarge ?? parameters.selfDischarge.default));
@@ -19,16 +19,16 @@ function lossOf({ kind, selfDischarge }: FreeSettings): number {
 }
 
 /**
- * How long a battery lasts at most if it loses `other` of its charge a year instead of `own`: such a loss is a steady current. A life that
- * was cut off tells nothing of what the node draws.
+ * Upper bound on lifetime with a yearly loss of `other` instead of `own`, modelled as a constant current. A capped lifetime gives no
+ * information on the load.
  */
 export function yearsWithLoss(years: number, own: number, other: number): number {
   return 1 / ((isCutOff(years) ? 0 : 1 / years - own) + other);
 }
 
 /**
- * A sentence, or none where self-discharge changes little.
- * @param lives until the first battery is empty, each with the way that it is of, if there are several
+ * One sentence, or none if self-discharge hardly matters.
+ * @param lives network lifetimes, labelled by radio if there are several
  */
 export function selfDischargeWords(
   battery: FreeSettings,
@@ -40,7 +40,7 @@ export function selfDischargeWords(
     return [
       `The cell loses ${percent(own)} a year by itself: however little nodes send, it is empty within ${yearsWords(1 / own)}.`,
     ];
-  // Who names a cell has chosen.
+  // The user chose a specific cell.
   if (Object.hasOwn(cells, String(battery.kind))) return [];
   const shorter = lives
     .map(({ years, over }) => ({ years, over, most: yearsWithLoss(years, own, liIon) }))

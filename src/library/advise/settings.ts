@@ -1,4 +1,4 @@
-/** The best of the settings that were tried for a protocol. */
+/** Selects each protocol's best settings among those tried. */
 import type { Arm } from "../../experiment/sweep/study.ts";
 import { MARGIN, meanNeedOf } from "../../verdict/need.ts";
 import { bestOf, failingOf, missedShare, serviceIn } from "../../verdict/service.ts";
@@ -6,7 +6,7 @@ import { simulatedOf } from "../../verdict/spread.ts";
 import type { Choice } from "./choice.ts";
 import type { Question } from "./question.ts";
 
-/** Batteries that last longer by no more than the margin are no gain: what misses less, and tells more, is then better. */
+/** Lifetimes within the margin are tied; the arm that misses less and reports more then wins. */
 const ALIKE = 1 + MARGIN;
 
 interface Chosen {
@@ -16,15 +16,14 @@ interface Chosen {
 }
 
 /**
- * The best arm of each protocol: of those that do the work and whose first battery lasts longest, the one that misses least, and
- * of these the one that tells most, and soonest.
- * @param arms that were tried, each with all settings that it could choose
+ * The best arm of each protocol. Ranks by reliability target, lifetime, fewest missed alarms, then most and earliest reports.
+ * @param arms those tried, each with all its tunable settings
  */
 export function bestOfEach(arms: readonly Arm[], question: Question): readonly Arm[] {
   return chosenFrom(arms, question).map(({ arm }) => arm);
 }
 
-/** The same, those first whose batteries last longest. */
+/** The best arm of each protocol, longest lifetime first. */
 export function inOrder(arms: readonly Arm[], question: Question): readonly Arm[] {
   const chosen = chosenFrom(arms, question);
   return chosen.toSorted((a, b) => Number(b.doesWork) - Number(a.doesWork) || a.need - b.need).map(({ arm }) => arm);
@@ -52,7 +51,7 @@ function chosenFrom(arms: readonly Arm[], { protocols, choices, mayMiss }: Quest
   });
 }
 
-/** How far down their lists an arm's settings stand; what every reading is sent with stands above them. */
+/** Position of an arm's settings in their lists. Sending every reading ranks first. */
 function rankOf({ choices: chosen }: Arm, choices: readonly Choice[]): number {
   return choices.reduce((rank, { path, values }) => {
     const place = chosen[path] === undefined ? 0 : values.indexOf(chosen[path]) + 1;

@@ -10,38 +10,38 @@ import { type Readings, readingsOf, type Series } from "./readings.ts";
 import { furtherChoices, type Rivals } from "./rivals.ts";
 import { type Measure, passing } from "./thresholds.ts";
 
-/** Thresholds tried, the one that tells most first. Own choice: nine steps of a tenth. */
+/** Thresholds to try, finest first. Our choice: nine steps of 0.1. */
 const THRESHOLDS = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
-/** As scenarios have it by default; it needs no package. */
+/** The scenario default; it needs no package. */
 const ENCODER = { kind: "letter-grams", dimensions: 384, form: "ternary", numbers: undefined } as const;
-/** Written as they are. */
+/** Texts are sent verbatim. */
 const IN_FULL = { payload: "compact" };
-/** A number for each text, as engineers do it by hand. */
+/** One number per text, as in a hand-made codebook. */
 const CODED = { payload: "code" };
-/** Those that take codes where they can; MQTT is as most deployments have it, so that it tells what silence alone saves. */
+/** Protocols that use codes if possible. MQTT keeps full texts, as in most deployments, to show what suppression alone saves. */
 const CODING = ["mqtt-sn", "coap", "mqtt-urgent"];
-/** Those that leave out what is the same. */
+/** Protocols that suppress repeated texts. */
 const QUIET = ["mqtt-deadband", "mqtt-sn", "coap"];
-/** Texts have no noise, and no way to a limit. */
+/** Texts have no noise and no distance to a limit. */
 const MEASURE: Measure = { digit: 0, noise: 0, toAlarm: 0 };
 
-/** What a log tells of protocols and their settings. */
+/** The search space and statistics derived from a log. */
 export interface AboutLog extends Rivals {
   readonly readings: Readings;
   readonly measure: Measure;
-  /** Nothing says what an event is, so that nobody knows what silence would miss. */
+  /** No events are defined, so the cost of suppression is unknown. */
   readonly isWithoutEvents?: true;
-  /** Of texts: how many messages and bytes each way to send them takes, in sentences. */
+  /** For text logs: sentences on the messages and bytes under each filter. */
   readonly traffic?: readonly string[];
 }
 
 /**
- * The part of a question that is about texts.
- * @throws {ScenarioError} where the world cannot be built
+ * Derives the protocols and settings to try for a log of text messages.
+ * @throws {ScenarioError} if the world cannot be built
  */
 export function aboutTexts(opened: OpenedScenario, request: Request, mayMiss: number): AboutLog {
   const { encoding, periodUs, ...log } = readingsOf(opened, request);
-  // A machine that writes nothing for long has not fallen silent, and no limit makes a text an alarm.
+  // A long gap between texts is no outage, and no numeric limit makes a text an alarm.
   const series = log.series.map(({ timesUs, values }): Series => ({ timesUs, values, alarm: undefined }));
   const readings = { ...log, series };
   const texts = encoding.texts!;
@@ -69,7 +69,7 @@ export function aboutTexts(opened: OpenedScenario, request: Request, mayMiss: nu
     },
     choices: [
       { path: "protocols.mqtt-deadband.delta", values: [0], changes: [0] },
-      // These may also send every message, as MQTT does: then they have no delta.
+      // Without a delta, these send every message, like MQTT.
       ...["mqtt-sn", "coap"].map((name) => ({
         path: `protocols.${name}.delta`,
         values: [null, 0],
@@ -90,7 +90,7 @@ function codeChoice(protocol: string): Choice {
   return { path: `protocols.${protocol}.payload`, values: [CODED.payload], words: ["(codes of 1 byte)"] };
 }
 
-/** Which events are heard of, were every message to arrive at once. */
+/** Finds the events reported at each threshold, assuming instant, lossless delivery. */
 function triedOn(encoding: BuiltWorld["encoding"], readings: Readings): readonly TriedTexts[] {
   const encoder = knownCatalogues.encoders[ENCODER.kind].build(ENCODER, encoding);
   const distance = (a: number, b: number) => encoder.distance(encoder.encode(a), encoder.encode(b));
@@ -108,7 +108,7 @@ function safestOf(tried: readonly TriedTexts[], mayMiss: number): TriedTexts {
   return tried.findLast((one) => missed(one) <= mayMiss * one.noticed.length) ?? tried[0]!;
 }
 
-/** The world of a drafted scenario for texts, as a question has it. */
+/** Adds the text encoder and ranking criteria to a drafted scenario. */
 export function worldOfTexts(world: FreeSettings, mayMiss: number): FreeSettings {
   const { kind } = ENCODER;
   return { ...world, encoder: { kind }, verdict: judgedBy(mayMiss) };

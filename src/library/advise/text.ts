@@ -1,4 +1,4 @@
-/** A recommendation for a terminal: at most 25 lines. */
+/** Line limit of a recommendation in the terminal. */
 import { count } from "../../../reports/number.ts";
 import { short } from "../../../reports/protocols/gauge.ts";
 import { amountOf } from "../../../reports/protocols/sentences.ts";
@@ -15,22 +15,22 @@ import type { Prices } from "./said.ts";
 import { assumptionWords, delayWords, radiosWords, sentWords, settingSentences, wholeHeadline } from "./words.ts";
 
 export const MOST_LINES = 25;
-/** So many alarms are told one by one; the page tells more. */
+/** Alarms listed individually; the page lists more. */
 const ALARMS = 4;
 
 export interface TextOptions {
   readonly prices: Prices | undefined;
-  /** What was taken for granted since nobody said it, each a few words: "8 nodes (--nodes)". */
+  /** Defaults that were applied, as short phrases: "8 nodes (--nodes)". */
   readonly assumed: readonly string[];
   /** The folder of results. */
   readonly folder: string;
-  /** How commands begin here: "npx resonance". */
+  /** Command prefix: "npx resonance". */
   readonly program: string;
-  /** The same question with more time, to be pasted into a shell. */
+  /** Shell command that repeats the question with more time. */
   readonly longer: string;
 }
 
-/** The lines, what matters most first. Where there are too many, hints are left out. */
+/** Formats a recommendation for the terminal, most important lines first. Hints are dropped if it gets too long. */
 export function adviceText(advised: Advised, options: TextOptions): string {
   const { missing, alarms } = advised;
   const { folder, program, longer, assumed } = options;
@@ -42,9 +42,9 @@ export function adviceText(advised: Advised, options: TextOptions): string {
     "",
     ...[...settingSentences(advised), ...told].flatMap((line) => proseLines(line, "  ")),
   ];
-  // Lines that are to be pasted stay whole.
+  // Commands are not wrapped, so they can be pasted.
   const more = missing === undefined ? [] : [`More time makes it final: ${printable(longer)}`];
-  // What is not known is said, however many lines there are.
+  // Limitations are always printed, regardless of the line limit.
   const unknown = withoutFaults(advised);
   const end = [
     ...unknown.flatMap((line) => proseLines(line, "  ")),
@@ -63,7 +63,7 @@ export function adviceText(advised: Advised, options: TextOptions): string {
 
 type Row = readonly [label: string, of: (one: Summary) => string];
 
-/** Rows of cells: what a row is about, then a column for each protocol, the best first. */
+/** The result table: a label column, then one column per protocol, best first. */
 export function adviceTable(advised: Advised, prices?: Prices): readonly (readonly string[])[] {
   const { question, gauge, adviceFor } = advised;
   const { nodes } = question;
@@ -93,14 +93,13 @@ export function adviceTable(advised: Advised, prices?: Prices): readonly (readon
 }
 
 /**
- * Batteries that are changed in a year on average, once nodes have been in use for long.
- * @param halfYears until half of the batteries are empty
+ * Mean battery changes per year in the steady state.
+ * @param halfYears time until half of the batteries are empty
  */
 function changesAYear(halfYears: number, nodes: number): number {
   return nodes / halfYears;
 }
 
-/** What so many changes cost. */
 function costOf(changes: number, { battery, visit }: Prices): number {
   return changes * (battery + visit);
 }

@@ -1,6 +1,6 @@
 /**
- * Which changes are worth a report, by the log alone: how many reports each threshold would send, and which alarms would go
- * unnoticed even if every report arrived at once. That takes no simulation.
+ * Evaluates reporting thresholds on a log without simulation: the reports that each sends, and the alarms that it misses even with instant,
+ * lossless delivery.
  */
 import type { AlarmRule } from "../../experiment/beliefs/alarm.ts";
 import { BeliefAlarms } from "../../experiment/beliefs/belief-alarms.ts";
@@ -13,26 +13,26 @@ export interface Tried {
   /** A reading is reported if it differs from the last one reported by more than this, in the sensor's unit. */
   readonly change: number;
   readonly reports: number;
-  /** Of each alarm of the log, whether it is noticed. */
+  /** Per alarm of the log, whether it is detected. */
   readonly noticed: readonly boolean[];
 }
 
-/** What of a reading a protocol tells: the reading itself, or the nearest level of an encoder. */
+/** Maps a reading to the value reported: itself, or the nearest encoder level. */
 export type Told = (reading: number) => number;
 
-/** Which of the log's alarms count, by their position. */
+/** Selects alarms of the log by index. */
 export type Counting = (alarm: number) => boolean;
 
-/** Thresholds rise by steps of 1, 2, 5, 10, …: own choice. */
+/** Thresholds follow the series 1, 2, 5, 10, … Our choice. */
 const STEPS = [1, 2, 5];
 
-/** What decides which thresholds are tried, in the sensor's unit. */
+/** Statistics that determine the thresholds to try, in the sensor's unit. */
 export interface Measure {
-  /** Readings that differ do so by this at least: the last digit. */
+  /** Resolution: the smallest difference between readings. */
   readonly digit: number;
-  /** By so much they mostly differ from the one before. */
+  /** Typical difference between consecutive readings. */
   readonly noise: number;
-  /** From usual readings to the nearest limit. */
+  /** Distance from normal readings to the nearest alarm limit. */
   readonly toAlarm: number;
 }
 
@@ -41,7 +41,7 @@ export function measureOf({ series }: Pick<Readings, "series">): Measure {
   return { ...differencesIn(series), toAlarm: Math.min(Number.POSITIVE_INFINITY, ...ways) };
 }
 
-/** All thresholds from below the sensor's last digit up to the log's span, the finest first. */
+/** Evaluates all thresholds from below the sensor's resolution up to the log's span, finest first. */
 export function triedOn(readings: Readings, { digit }: Measure, told: Told = (reading) => reading): readonly Tried[] {
   const { min: low, max: high } = extremesOf(readings.series.map(({ values }) => values));
   const tried: Tried[] = [];
@@ -53,9 +53,9 @@ export function triedOn(readings: Readings, { digit }: Measure, told: Told = (re
 }
 
 /**
- * Thresholds that miss no larger share of the alarms than allowed, with some reserve, the finest first: from the sensor's noise up
- * or, where that is too coarse already, below it. Reserve is a change half as large as the way from usual readings to the limit:
- * an alarm that hardly passes the limit is then noticed, too. Where the limit lies too near for that, it is one step.
+ * Thresholds that miss at most `mayMiss` of the alarms, finest first, starting at the noise level (or below it if that is too coarse). As a
+ * safety margin they stay within half the distance from normal readings to the limit, so that marginal alarms are detected too. If the
+ * limit is too close for that, the margin is one step.
  */
 export function passing(
   tried: readonly Tried[],
@@ -74,10 +74,10 @@ export function passing(
   return aboveNoise.length > 0 ? aboveNoise : safe.slice(-1);
 }
 
-/** Of the readings on this side of a limit, so many are usual. Own choice. */
+/** Share of the non-alarm readings that count as normal. Our choice. */
 const USUAL = 0.95;
 
-/** How far a sensor's usual readings are from an alarm, on each side that has a limit. */
+/** Distance from normal readings to each alarm limit. */
 function waysIn(values: Float64Array, { above, below, outside, rate }: AlarmRule): readonly number[] {
   if (rate !== undefined) return [rate.change];
   const [low, high] = [outside?.[0] ?? below, outside?.[1] ?? above];
@@ -87,10 +87,10 @@ function waysIn(values: Float64Array, { above, below, outside, rate }: AlarmRule
   return [...(high === undefined ? [] : [high - at(USUAL)]), ...(low === undefined ? [] : [at(1 - USUAL) - low])];
 }
 
-/** More digits than any sensor has, and fewer than a binary fraction keeps. */
+/** More digits than any sensor has, and fewer than a double keeps. */
 const DIGITS = 9;
 
-/** By what readings differ from the one before, where they do. */
+/** Statistics of the non-zero differences between consecutive readings. */
 function differencesIn(series: readonly Series[]): Pick<Measure, "digit" | "noise"> {
   const all = new Float64Array(series.reduce((sum, { values }) => sum + values.length, 0));
   let count = 0;
@@ -100,7 +100,7 @@ function differencesIn(series: readonly Series[]): Pick<Measure, "digit" | "nois
     }
   }
   const differences = all.subarray(0, count).sort();
-  // Binary fractions make some differences a hair smaller or larger than a digit, so that 0.1 would not reach a noise of 0.1.
+  // Round off floating-point error, or a threshold of 0.1 might fall short of a noise of 0.1.
   const at = (place: number) => Number(differences[place]!.toPrecision(DIGITS));
   return count === 0 ? { digit: 1, noise: 1 } : { digit: at(Math.floor(count / 100)), noise: at(count >> 1) };
 }
@@ -138,7 +138,7 @@ function tryOn({ series, graceUs, alarms }: Readings, change: number, told: Told
   return { change, reports, noticed };
 }
 
-/** The positions of the readings that are reported. */
+/** Yields the indices of the readings reported at threshold `change`. */
 export function* reportsOf({ values }: Series, change: number, told: Told = (reading) => reading): Generator<number> {
   let last = Number.NaN;
   for (let i = 0; i < values.length; i++) {

@@ -1,4 +1,4 @@
-/** Whether the recommendation would still hold if something that nobody said were different. */
+/** Sensitivity analysis: checks whether the recommendation holds when a default assumption changes. */
 
 import type { FreeSettings } from "../../scenario/description.ts";
 import { knownCatalogues } from "../../scenario/known-catalogues.ts";
@@ -13,16 +13,16 @@ import type { Recommendation } from "./recommendation.ts";
 import type { Rounds } from "./rounds.ts";
 import { type Part, scenarioOf } from "./scenario.ts";
 
-/** One thing that is different. */
+/** A change to one assumption. */
 interface Change {
   readonly path: string;
-  /** As assumed, and as it is tried. */
+  /** The assumed value and the alternative. */
   readonly values: readonly [string, string];
   /** "with nodes 50 m apart". */
   readonly words: string;
 }
 
-/** A change, and whether who is recommended does as well as the best there. */
+/** A change, and whether the recommended protocol still matches the best under it. */
 export interface Variation {
   readonly words: string;
   readonly holds: boolean;
@@ -30,18 +30,18 @@ export interface Variation {
 
 /** Samples of all nodes in each simulation. */
 const SAMPLES = 10_000;
-/** Who needs no more than this factor more than the best does as well: one world tells no small differences. Own choice. */
+/** Within this factor of the best counts as a tie: one run cannot resolve small differences. Our choice. */
 const AS_WELL = 1.1;
 
 interface Asked {
   readonly question: Question;
   readonly deployment: Deployment;
-  /** What judged. */
+  /** The plan of the confirmation stage. */
   readonly part: Part;
   readonly runs: Pick<Rounds, "run">;
 }
 
-/** Tries each change by itself, in one world. One that leaves nodes out of reach tells nothing. */
+/** Tries each change separately with one seed. Skips changes that put nodes out of reach. */
 export async function variationsOf(
   { answer, best }: Recommendation,
   { question, deployment, part, runs }: Asked,
@@ -77,14 +77,14 @@ export async function variationsOf(
   });
 }
 
-/** Conditions that leave one change at a time. */
+/** Conditions that allow only one change at a time. */
 function allBut(changes: readonly Change[]): readonly string[] {
   const [a, b] = changes;
   if (a === undefined || b === undefined) return [];
   return [0, 1].map((side) => `${a.path} = ${a.values[side]} and ${b.path} = ${b.values[side]}`);
 }
 
-/** What nobody said, and could well be different. */
+/** Plausible alternatives to the settings that the user left open. */
 function changesOf({ world }: Question, { areaM, board }: Deployment): readonly Change[] {
   const nodes = world.nodes as { readonly placement?: FreeSettings; readonly board?: string };
   const written = String(nodes.placement?.spacing);

@@ -1,4 +1,4 @@
-/** What a recommendation says of each protocol: the same words in terminals and on pages. */
+/** Text of a protocol recommendation, shared by the terminal and the report page. */
 import { count, duration, roughly } from "../../../reports/number.ts";
 import { amountOf, CONGESTED, costOf, missedOf, STALE_S } from "../../../reports/protocols/sentences.ts";
 import type { Summary } from "../../../reports/protocols/summary.ts";
@@ -18,7 +18,7 @@ import { CLEAR_AFTER, type Judged } from "./judge.ts";
 import type { Question } from "./question.ts";
 import { type Advice, doneIn, type Recommendation } from "./recommendation.ts";
 
-/** "changes above 0.5 °C", "every reading"; of texts "what is less alike than 0.7". */
+/** Describes the reporting threshold: "changes above 0.5 °C", "every reading". */
 export function sentWords({ change, further }: Advice, question: Question): string {
   return [changesWords(change, question), ...further].join(" ");
 }
@@ -32,7 +32,7 @@ function changesWords(change: number | undefined, { sensorUnit, isOfTexts }: Que
   return `changes above ${change}${sensorUnit === undefined ? "" : ` ${sensorUnit}`}`;
 }
 
-/** "3 s, the slowest 40 s": from the begin of an alarm to its arrival. */
+/** Formats the detection delay, from alarm onset to arrival: "3 s, the slowest 40 s". */
 export function delayWords({ arm }: Summary): string {
   const delays = arm.worlds.flatMap((world) => world?.detectionDelayS ?? []);
   const typical = spreadOf(delays.map(({ p50 }) => p50))?.median;
@@ -41,7 +41,7 @@ export function delayWords({ arm }: Summary): string {
   return all[0] === all[1] ? all[0]! : `${all[0]}, the slowest ${all[1]}`;
 }
 
-/** Whose radios choose how to listen. */
+/** Names the nodes that duty-cycle their radios. */
 export function radiosWords({ plant }: Question): string {
   return plant.kind === "sockets" ? "battery nodes" : "nodes";
 }
@@ -147,10 +147,10 @@ function interim(missing: string | undefined, study: Study): string {
   return `Interim answer: ${why}. `;
 }
 
-/** A log with fewer readings tells little of what its sensors will see. Own choice. */
+/** A log with fewer readings is not representative. Our choice. */
 const READINGS_FEW = 50;
 
-/** That an answer rests on very little, as a sentence with a space after it; else "". */
+/** Warns that the log is too short (with a trailing space); otherwise "". */
 export function littleWords({ readings, isOfTexts }: Question): string {
   const all = readings.series.reduce((sum, { timesUs }) => sum + timesUs.length, 0);
   if (all >= READINGS_FEW) return "";
@@ -181,7 +181,7 @@ function howWords(one: Summary, { adviceFor }: Recommendation, question: Questio
   return ` on ${question.plant.hardware}, ${question.isOfTexts ? "send" : "report"} ${sentWords(advice, question)} and ${advice.radio}`;
 }
 
-/** What the first look says, while others judge it. */
+/** The preliminary result, shown while further runs confirm it. */
 export function firstWords({ best, gauge }: Recommendation): string {
   const [first] = best;
   return first === undefined
@@ -189,7 +189,7 @@ export function firstWords({ best, gauge }: Recommendation): string {
     : `First look: with ${first.label}, ${costOf(first, gauge)}. More simulations make sure.`;
 }
 
-/** What was taken for granted of the nodes, since nobody said it; and of what their batteries have to give. */
+/** Lists the defaults assumed for nodes and batteries. */
 export function assumptionWords(advised: Advised, assumed: readonly string[]): readonly string[] {
   const { leavesOpen = [] } = advised.study;
   const chosen = chosenIn(advised);
@@ -201,10 +201,13 @@ export function assumptionWords(advised: Advised, assumed: readonly string[]): r
   ];
 }
 
-/** So many alarms a page tells. */
+/** Alarms listed on a page. */
 const ALARMS = 10;
 
-/** For the page. @param assumed what was taken for granted since nobody said it, each a few words */
+/**
+ * Builds the advice section of the report page.
+ * @param assumed defaults that were applied, as short phrases
+ */
 export function pageAdviceOf(advised: Advised, assumed: readonly string[]): StudyAdvice {
   const { answer, alarms, best, taken, question, missing, adviceFor } = advised;
   return {

@@ -1,25 +1,25 @@
-/** What simulations say of the ways to run a model. */
+/** Extracts simulation results for each way to distribute a language model. */
 import { medianOf } from "../../experiment/statistics/averages.ts";
 import type { Arm, Measures, Study } from "../../experiment/sweep/study.ts";
 import type { Cost, Talk } from "./estimate.ts";
 import type { Part, Way, WayKind } from "./ways.ts";
 
-/** How a way does. */
+/** Performance of one way to run the model. */
 export interface Result {
   readonly kind: WayKind;
   readonly way: Way;
-  /** While writing, of all users together. */
+  /** Generation rate, summed over users. */
   readonly tokensPerS: number;
-  /** From a question to the first token of its answer. */
+  /** Time from prompt to first token. */
   readonly firstTokenS: number;
-  /** From a question to the last token of its answer. */
+  /** Time from prompt to last token. */
   readonly answerS: number;
-  /** Energy of the machines that take part in a conversation, for each token of the answer. */
+  /** Energy of the participating machines per generated token. */
   readonly tokenJ: number;
   readonly limit: Cost;
 }
 
-/** Results of the ways that were simulated, those first that answer a question soonest. */
+/** Results of the simulated ways, shortest response time first. */
 export function resultsIn(studies: readonly Study[], ways: readonly Way[], talk: Talk): readonly Result[] {
   return ways
     .flatMap((way) => resultOf(studies, way, talk) ?? [])
@@ -44,7 +44,7 @@ function resultOf(studies: readonly Study[], way: Way, talk: Talk): Result | und
   };
 }
 
-/** Medians over the worlds; `undefined` where nothing was written. */
+/** Medians over the runs; `undefined` if no token was generated. */
 function measured({ worlds }: Arm, { times, split }: Part, { answer }: Talk) {
   const written = worlds.filter((world) => typeof world?.tokensPerS === "number");
   if (written.length === 0) return undefined;
@@ -56,10 +56,10 @@ function measured({ worlds }: Arm, { times, split }: Part, { answer }: Talk) {
   return { tokensPerS: times * tokensPerS, firstTokenS, answerS: firstTokenS + (answer - 1) * eachS, tokenJ };
 }
 
-/** Speeds no further apart than this are called equal, %: as verdicts have it. */
+/** Relative difference up to which speeds count as equal, as in study conclusions. */
 const EQUAL = 0.05;
 
-/** Whether more worlds would change nothing: the order of the ways is the same in all, and none differs much from world to world. */
+/** Whether more seeds are unnecessary: each arm's speed varies little between runs. */
 export function isCertain(study: Study): boolean {
   const speeds = study.arms.map(({ worlds }) => worlds.map((world) => world?.tokensPerS ?? 0));
   return speeds.every((all) => {

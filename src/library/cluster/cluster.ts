@@ -1,4 +1,4 @@
-/** From a model, machines and a network to the best way to run the one on the others: a scenario is written and simulated. */
+/** Finds the best way to run a language model on given machines and a network, by generating and simulating a scenario. */
 import type { Study } from "../../experiment/sweep/study.ts";
 import { type DraftedRuns, sweepDrafted } from "../sweep/drafted-sweep.ts";
 import { SCENARIO_FILE } from "../sweep/study-files.ts";
@@ -13,7 +13,7 @@ import { answerSentences, assumedSentence } from "./sentences.ts";
 import { expectedSpeed, listedMachines, type Question, type Way, waysOf } from "./ways.ts";
 import { ClusterError } from "./words.ts";
 
-/** What people say, as after the option of each name. */
+/** Values of the command-line options of the same names. */
 export interface SaidOfCluster {
   readonly model: string;
   readonly machines: string;
@@ -24,31 +24,34 @@ export interface SaidOfCluster {
   readonly answer?: number | undefined;
 }
 
-/** A question that was understood. */
+/** A parsed and validated query. */
 export interface AskedCluster {
   readonly question: Question;
   readonly model: AskedModel;
-  /** None: the machines do not hold the model. */
+  /** Empty if the model does not fit the machines. */
   readonly ways: readonly Way[];
   readonly title: string;
-  /** What was taken for granted; "" where all was said. */
+  /** Defaults that were applied; "" if none. */
   readonly assumed: string;
 }
 
-/** The answer: what to do first. */
+/** The recommendation and the results behind it. */
 export interface ClusterAnswer {
   readonly sentences: readonly string[];
-  /** The fastest way first; none where nothing could be simulated. */
+  /** Fastest first; empty if nothing could be simulated. */
   readonly results: readonly Result[];
   readonly study?: Study;
 }
 
-/** Tokens of a question and of an answer, as `inference` has them by default. */
+/** Prompt and answer length, the default of `inference`. */
 const TALK = 100;
-/** Own choices, as `inference` has them: more are no cluster's. */
+/** Our choices, the same as in `inference`. */
 const MOST = { users: 1000, prompt: 1_000_000, answer: 1_000_000 };
 
-/** @throws {ClusterError} with what was not understood */
+/**
+ * Parses and validates the options.
+ * @throws {ClusterError} for invalid input
+ */
 export function askedCluster(said: SaidOfCluster): AskedCluster {
   for (const name of ["users", "prompt", "answer"] as const) {
     const value = said[name] ?? 1;
@@ -74,7 +77,7 @@ function titleOf({ model, machines, network }: Question, kinds: readonly Machine
 }
 
 /**
- * Simulates what can matter, until that is certain.
+ * Simulates the relevant ways until the results converge.
  * @throws {ScenarioError | SweepStoreError}
  */
 export async function answeredCluster(asked: AskedCluster, runs: DraftedRuns): Promise<ClusterAnswer> {
@@ -82,7 +85,7 @@ export async function answeredCluster(asked: AskedCluster, runs: DraftedRuns): P
   if (ways.length === 0) return { sentences: tooLargeSentences(question), results: [] };
   const options = {
     ...runs,
-    beatenIn: () => new Set<string>(), // nobody is dropped, but the ways of one world go to several threads
+    beatenIn: () => new Set<string>(), // Drops no arm, but spreads the arms of one seed over threads.
     ...(needsWorlds(question.network, question.machines) && { isEnough: isCertain }),
   };
   const studies: Study[] = [];
@@ -102,7 +105,7 @@ export async function answeredCluster(asked: AskedCluster, runs: DraftedRuns): P
   };
 }
 
-/** Of each round, the scenario's file and the folder of results, from the folder of all. */
+/** Scenario file and result folder of each round, relative to the output folder. */
 const PLACES = [
   [SCENARIO_FILE, "."],
   ["others.yaml", "others"],
@@ -111,7 +114,7 @@ const PLACES = [
 const interim = (done: number, all: number) =>
   `Interim answer: the time was enough for ${done} of ${all} ways to run it (--time).`;
 
-/** What a formula says, where no simulation does. */
+/** Reports the analytical estimate when no simulation finished. */
 function unfinished(ways: readonly Way[]): string {
   const best = ways.reduce((most, one) => (expectedSpeed(one) > expectedSpeed(most) ? one : most));
   const who = machineWords(best.parts[0]!.machines, best.parts[0]!.machines);

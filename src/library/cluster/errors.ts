@@ -1,4 +1,4 @@
-/** How far such answers were off where somebody has measured. */
+/** Accuracy of cluster predictions against published measurements. */
 import { wholePercent } from "../../../reports/number.ts";
 import { listWords } from "../../../reports/protocols/words.ts";
 import { publishedTokensPerS } from "../../experiment/published-clusters/errors.ts";
@@ -11,12 +11,12 @@ import { networkOf } from "./network.ts";
 const NAMES = { pipeline: "pipelines", tensor: "tensor parallelism" } as const;
 type Kind = keyof typeof NAMES;
 
-/** As published runs mostly are: their keys do not count. */
+/** Typical of published runs, where the KV cache is negligible. */
 const TALK = { prompt: 1, answer: 100 };
 
 /**
- * What is told of published clusters, less one: 0.1 is 10 % too fast. Their machines are the catalogue's, as whoever asks gets them; those
- * that set a constant do not count.
+ * Relative errors for published clusters (0.1: predicted 10 % too fast), using the catalogue's machines as a user would. Excludes runs used
+ * to fit a constant.
  */
 export function toldErrors(kind: Kind, machinesLeast = 1): readonly number[] {
   return publishedRuns.flatMap((run) => {
@@ -35,7 +35,7 @@ export function toldErrors(kind: Kind, machinesLeast = 1): readonly number[] {
   });
 }
 
-/** A sentence about the ways to share a model that an answer has; "" where it has none. */
+/** States the accuracy for the kinds of split in the results; "" if there is none. */
 export function errorSentence(results: readonly Result[]): string {
   const kinds = (["pipeline", "tensor"] as const).filter((kind) => results.some((one) => one.kind === kind));
   if (kinds.length === 0) return "";
@@ -48,10 +48,10 @@ export function errorSentence(results: readonly Result[]): string {
   return `Such answers miss what others measured by a median of ${listWords(errors)}.${manyWords(results)}`;
 }
 
-/** Machines from which on published clusters were much slower than told. */
+/** Size from which published clusters were much slower than predicted. */
 const MANY = 8;
 
-/** What is known of as many machines that split layers. */
+/** Caveat for tensor parallelism over at least `MANY` machines. */
 function manyWords(results: readonly Result[]): string {
   const split = results.find(({ kind }) => kind === "tensor")?.way.parts.flatMap(({ machines }) => machines) ?? [];
   if (split.length < MANY) return "";

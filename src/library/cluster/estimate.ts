@@ -1,7 +1,4 @@
-/**
- * How fast a way to split a model will be, by a closed formula: it decides what is worth simulating, and for how long, and tells what
- * the time of a token goes into.
- */
+/** Analytical speed estimate for a split model. It selects what to simulate and for how long, and identifies the bottleneck. */
 import { keyOf } from "../../../sim/base/chance.ts";
 import { BITS_PER_BYTE, US_PER_S } from "../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
@@ -10,20 +7,20 @@ import { type Format, stateBytesOf } from "../../../sim/protocol/resonance/infer
 import { type Batch, type Share, workOf } from "../../../sim/protocol/resonance/inference/token-work.ts";
 import type { Network } from "./network.ts";
 
-/** What the time of a token goes into. */
+/** A component of the time per token. */
 export type Cost = "memory bandwidth" | "arithmetic" | "time per layer" | "network delay" | "network rate" | "program";
 
 export interface Estimate {
-  /** Of all users together. */
+  /** Summed over users. */
   readonly tokensPerS: number;
-  /** From a question to the first token of its answer, µs. */
+  /** Time from prompt to first token. */
   readonly firstUs: number;
   readonly limit: Cost;
-  /** Messages for each token. */
+  /** Messages per token. */
   readonly messages: number;
 }
 
-/** Who computes what, for whom. */
+/** Assignment of the model's parts to machines, and the user load. */
 export interface Split {
   readonly kind: "one-machine" | "pipeline" | "tensor";
   readonly machines: readonly MachineSpeed[];
@@ -40,7 +37,7 @@ export interface Talk {
   readonly answer: number;
 }
 
-/** As `inference` has it by default: fitted to published pipelines of exo. */
+/** The default of `inference`, fitted to published exo pipelines. */
 const HANDLING_US = 1800;
 const SUMS_PER_LAYER = 2;
 
@@ -51,7 +48,7 @@ export function estimate(model: LanguageModel, split: Split, network: Network, t
   const writing = stepOf(model, split, network, { users: batch, tokens: 1, before: talk.prompt + talk.answer / 2 });
   const reading = stepOf(model, split, network, { users: batch, tokens: talk.prompt, before: 0 });
   const groups = Math.ceil(users / batch);
-  // Of a pipeline each machine computes another group's token meanwhile: the slowest one is what all wait for.
+  // In a pipeline, machines work on different groups at once, so the slowest sets the rate.
   const cycleUs = Math.max(writing.totalUs, groups * writing.longestUs);
   return {
     tokensPerS: (users * US_PER_S) / cycleUs,
@@ -64,7 +61,7 @@ export function estimate(model: LanguageModel, split: Split, network: Network, t
 interface StepTime {
   readonly all: Costs;
   readonly totalUs: number;
-  /** Of the machine that takes longest. */
+  /** Costs of the slowest machine. */
   readonly longest: Costs;
   readonly longestUs: number;
 }
@@ -107,7 +104,7 @@ function messageCosts(model: LanguageModel, split: Split, { oneWayUs, bitRate }:
 
 const lengths = new Map<string, (tokens: number) => number>();
 
-/** To write a state takes some ms: its length is kept. */
+/** Cached, since encoding a state takes milliseconds. */
 function bytesOf(width: number, format: Format, states: "f16" | "i8"): (tokens: number) => number {
   const key = `${width} ${format} ${states}`;
   const known = lengths.get(key) ?? stateBytesOf(keyOf("inference", "encoder"), width, { states, format, kept: 1 });

@@ -1,4 +1,4 @@
-/** Figures of computers as people write them: "64 GB, 200 GB/s, 100 W". */
+/** Hardware specifications as users write them: "64 GB, 200 GB/s, 100 W". */
 import type { OwnMachine } from "../../../models/board/own-machine.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { OWN_EXAMPLE } from "./machine-names.ts";
@@ -6,7 +6,7 @@ import { ClusterError } from "./words.ts";
 
 const FIGURES = { memory: "size", bandwidth: "data-rate", power: "watts" } as const;
 
-/** "64 GB" → memory; `undefined`: no figure. */
+/** Parses one value ("64 GB" is memory); `undefined` if it is none. */
 export function figureOf(text: string): { readonly setting: keyof OwnMachine; readonly value: number } | undefined {
   if (!/^\d/u.test(text)) return undefined;
   for (const setting of ["memory", "bandwidth", "power"] as const) {
@@ -16,7 +16,7 @@ export function figureOf(text: string): { readonly setting: keyof OwnMachine; re
   return undefined;
 }
 
-/** Units as scenarios have them: "64gb" → "64 GB", "1 TB/s" → "1000 GB/s". */
+/** Converts to scenario units: "64gb" → "64 GB", "1 TB/s" → "1000 GB/s". */
 function unitsOf(text: string): string {
   const [, digits, unit = ""] = /^([\d.]+)\s*(.*)$/u.exec(text.trim()) ?? [];
   const written = unit
@@ -26,10 +26,13 @@ function unitsOf(text: string): string {
   return written.startsWith("TB") ? `${1000 * Number(digits)} G${written.slice(1)}` : `${digits} ${written}`;
 }
 
-/** As scenarios have them. */
+/** Specifications in scenario notation. */
 export type Figures = { readonly [setting in keyof OwnMachine]?: string | undefined };
 
-/** @param name of the machine that they follow @throws {ClusterError} */
+/**
+ * Parses the values that follow the machine `name`.
+ * @throws {ClusterError}
+ */
 export function figuresOf(name: string, figures: readonly string[]): Figures {
   const pairs = figures.map((figure) => {
     const known = figureOf(figure);
@@ -45,20 +48,20 @@ export function figuresOf(name: string, figures: readonly string[]): Figures {
   );
 }
 
-/** As boards take them. */
+/** Converts specifications to numeric board overrides. */
 export function machineWith(said: Figures): OwnMachine {
   const figures = Object.values(said).flatMap((text) => (text === undefined ? [] : [figureOf(text)!]));
   return Object.fromEntries(figures.map(({ setting, value }) => [setting, value]));
 }
 
-/** "16 GB Mac mini M4", "mac-mini-m4-32gb": the memory, and the rest. */
+/** Splits the memory size off a name: "16 GB Mac mini M4", "mac-mini-m4-32gb". */
 export function withoutSize(written: string): { readonly rest: string; readonly size?: string } {
   const [size] = /(?<![\d.])\d+\s*gi?b?(?![\p{L}/]|\s*\/)/iu.exec(written) ?? [];
   if (size === undefined) return { rest: written };
   return { rest: written.replace(size, " ").trim(), size: unitsOf(size.replace(/g$/iu, "GB")) };
 }
 
-/** Computers are sold with binary gigabytes, which people call GB. */
+/** Memory size in GiB. Vendors write GB for binary gigabytes. */
 export function gibOf(size: string): number {
   return figureOf(size)!.value / (size.endsWith("GiB") ? 2 ** 30 : 1e9);
 }

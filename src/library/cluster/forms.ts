@@ -1,4 +1,4 @@
-/** The answer about a cluster in other forms than text: as JSON, and as advice for its page. */
+/** Formats a cluster recommendation as JSON and for the report page. */
 import { join } from "node:path";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
@@ -7,7 +7,10 @@ import type { AskedCluster, ClusterAnswer } from "./cluster.ts";
 import { errorSentence } from "./errors.ts";
 import { layerWords, wayWords } from "./table.ts";
 
-/** One JSON document. @param folder of the results */
+/**
+ * Formats the answer as one JSON document.
+ * @param folder the result folder
+ */
 export function clusterJson({ question, assumed }: AskedCluster, answer: ClusterAnswer, folder: string): string {
   const { model, machines, network, users, talk } = question;
   const document = {
@@ -38,13 +41,13 @@ export function clusterJson({ question, assumed }: AskedCluster, answer: Cluster
   return `${JSON.stringify(document, undefined, 2)}\n`;
 }
 
-/** The answer for the page of results. */
+/** Builds the advice section of the report page. */
 export function pageAdviceOf(
   { question, assumed, ways }: AskedCluster,
   answer: ClusterAnswer,
   study: Study,
 ): StudyAdvice {
-  // That time ran out is said first in terminals; on a page the answer is.
+  // The terminal shows the timeout notice first; the page leads with the answer.
   const isWhole = answer.results.length === ways.length;
   const [interim, ...rest] = answer.sentences;
   const [headline, ...sentences] = isWhole ? answer.sentences : [...rest, interim!];

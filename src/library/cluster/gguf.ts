@@ -1,6 +1,6 @@
 /**
- * The header of a GGUF file, as llama.cpp and Ollama keep models: what the model is like, and in how many bits its weights are.
- * Source: ggml-org/ggml, docs/gguf.md, version 3 (versions 2 and 3 differ in the order of bytes alone).
+ * Reads a model's shape and bits per weight from a GGUF header (llama.cpp, Ollama).
+ * Source: ggml-org/ggml, docs/gguf.md, version 3 (which differs from 2 only in byte order).
  */
 import { BITS_PER_BYTE } from "../../../sim/base/units.ts";
 import { type BytesOfFile, Figures, ModelFileError, type ToldModel } from "./model-config.ts";
@@ -8,12 +8,15 @@ import { type BytesOfFile, Figures, ModelFileError, type ToldModel } from "./mod
 const VERSIONS = [2, 3];
 const STRING = 8;
 const ARRAY = 9;
-/** Bytes of a value by its type; strings and arrays tell their own length. */
+/** Size in bytes by value type; strings and arrays are length-prefixed. */
 const SIZES = [1, 1, 2, 2, 4, 4, 4, 1, 0, 0, 8, 8, 8];
-/** Own choices: several times what the largest published models have. */
+/** Our choices: several times the largest published models. */
 const MOST = { pairs: 10_000, tensors: 200_000, elements: 10_000_000, keyBytes: 65_535, dimensions: 4 };
 
-/** @throws {ModelFileError} */
+/**
+ * Parses the header of a GGUF file.
+ * @throws {ModelFileError}
+ */
 export function ggufModel(file: BytesOfFile): ToldModel {
   const reader = new Reader(file);
   const version = reader.uint32(4);
@@ -49,7 +52,7 @@ function shapeIn(settings: ReadonlyMap<string, unknown>): ToldModel {
   };
 }
 
-/** From where each tensor begins: all but the last are as long as the way to the next. */
+/** Mean bits per weight, from the tensor offsets. The last tensor's size is unknown and excluded. */
 function weightBits(reader: Reader, tensors: number): number | undefined {
   const begins: { readonly at: number; readonly weights: number }[] = [];
   for (let tensor = 0; tensor < tensors; tensor++) {
@@ -58,7 +61,7 @@ function weightBits(reader: Reader, tensors: number): number | undefined {
     if (dimensions > MOST.dimensions) throw new ModelFileError(`one of its tensors has ${dimensions} dimensions`);
     let weights = 1;
     for (let one = 0; one < dimensions; one++) weights *= reader.uint64();
-    reader.uint32(); // its type
+    reader.uint32(); // tensor type
     begins.push({ at: reader.uint64(), weights });
   }
   const last = begins.reduce((most, one) => (one.at > most.at ? one : most), { at: 0, weights: 0 });
@@ -66,7 +69,7 @@ function weightBits(reader: Reader, tensors: number): number | undefined {
   return before > 0 && last.at > 0 ? (BITS_PER_BYTE * last.at) / before : undefined;
 }
 
-/** An array of texts, which nobody needs: how many there were. */
+/** Placeholder for an array of which only the length is needed. */
 class Skipped {
   readonly length: number;
   constructor(length: number) {
@@ -74,7 +77,7 @@ class Skipped {
   }
 }
 
-/** Reads one value after another. */
+/** Sequential reader of GGUF values. */
 class Reader {
   private readonly file: BytesOfFile;
   private at = 0;
@@ -89,13 +92,13 @@ class Reader {
     return bytes;
   }
 
-  /** @param skip bytes before it */
+  /** @param skip bytes to skip first */
   uint32(skip = 0): number {
     this.at += skip;
     return this.take(4).readUInt32LE();
   }
 
-  /** Larger ones than a double can count are no model's. */
+  /** No valid model has a value beyond the safe integer range. */
   uint64(): number {
     const value = Number(this.take(8).readBigUInt64LE());
     if (Number.isSafeInteger(value)) return value;
@@ -112,7 +115,7 @@ class Reader {
     return this.take(this.count("characters in a name", most)).toString("utf8");
   }
 
-  /** @returns numbers, texts, `true` or `false`, arrays of numbers, and of other arrays their length alone */
+  /** @returns a number, string, boolean or numeric array; for other arrays only their length */
   value(type: number): unknown {
     if (type === STRING) return this.take(this.count("bytes in a text", MOST.elements)).toString("utf8");
     if (type === ARRAY) return this.array();

@@ -1,4 +1,4 @@
-/** What holds a model that somebody's machines do not. */
+/** Suggests hardware for a model that does not fit the user's machines. */
 import { capital, listWords } from "../../../reports/protocols/words.ts";
 import { estimate } from "./estimate.ts";
 import { bySize, sizedName } from "./machine-names.ts";
@@ -6,12 +6,12 @@ import { type MachineKind, machinesOf } from "./machines.ts";
 import { gigabytes, machineWords, speedWords } from "./phrases.ts";
 import { listedMachines, neededBytes, type Question, waysOf } from "./ways.ts";
 
-/** So many more machines of one's own are looked at: own choice. */
+/** Additional machines of the user's kind to try. Our choice. */
 const MORE = 16;
-/** So many others are named. */
+/** Alternative computers to suggest. */
 const OTHERS = 2;
 
-/** That nothing holds it, what is missing, and which machines would do. */
+/** Explains how much memory is missing and which machines would suffice. */
 export function tooLargeSentences(question: Question): readonly string[] {
   const { model, machines } = question;
   const needed = neededBytes(question);
@@ -31,7 +31,7 @@ export function tooLargeSentences(question: Question): readonly string[] {
   ];
 }
 
-/** A machine's own name stays as it is. */
+/** Leaves proper names unchanged. */
 function lowered(text: string, who: string): string {
   return who.startsWith("The ") || who.startsWith("One ") ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 }
@@ -50,7 +50,7 @@ function moreOfThem(question: Question): readonly string[] {
   return [];
 }
 
-/** The smallest computers that hold it alone. */
+/** The smallest computers that fit the model alone. */
 function othersFor(question: Question, needed: number): readonly string[] {
   const { model, network, users, talk } = question;
   return bySize

@@ -1,4 +1,4 @@
-/** Which computer of the catalogue people mean: "Raspberry Pi 5s", "MacBook Pro M4 Max", "PC with RTX 3090". */
+/** Matches free-form names to catalogue computers: "Raspberry Pi 5s", "MacBook Pro M4 Max", "PC with RTX 3090". */
 import { computers as catalogue } from "../../../models/board/computer/catalogue.ts";
 import type { KnownComputer } from "../../../models/board/computer/computer.ts";
 import { ClusterError, nearTo, wordsOf } from "./words.ts";
@@ -12,10 +12,10 @@ const computers: readonly NamedComputer[] = Object.entries<KnownComputer>(catalo
   id,
   board,
 }));
-/** Without those that are in the catalogue once more, with other memory. */
+/** Excludes variants that differ only in memory. */
 const kinds = computers.filter(({ board }) => !/ with \d+ GB$/u.test(board.name));
 
-/** One of each kind, for people who look for a name. */
+/** One of each kind, for error messages. */
 const EXAMPLES: readonly (keyof typeof catalogue)[] = [
   "mac-mini-m4",
   "macbook-m1",
@@ -26,23 +26,26 @@ const EXAMPLES: readonly (keyof typeof catalogue)[] = [
 ];
 export const OWN_EXAMPLE = '"my-box: 64 GB, 200 GB/s, 100 W"';
 
-/** Words that tell nothing of a computer. */
+/** Ignored when matching. */
 const FILLING = /^(?:an?|the|my|with|of|apple|geforce|gaming|ram|memory|unified)$/u;
 
 const tellingWords = (name: string) => wordsOf(name).filter((word) => !FILLING.test(word));
 
-/** The chip alone decides how fast Apple's computers are, and those with NVIDIA's cards. */
+/** The chip alone determines the speed of Apple computers and of PCs with NVIDIA cards. */
 function chipOf(words: readonly string[]): string | undefined {
   const text = words.join(" ");
   return (/\bm \d( (?:pro|max|ultra))?\b/u.exec(text) ?? /\brtx \d.*$/u.exec(text))?.[0];
 }
 
 export interface FoundComputer extends NamedComputer {
-  /** The name leaves open which one it is, or means one with the same chip. */
+  /** The name was ambiguous, or matched only by chip. */
   readonly isChosen: boolean;
 }
 
-/** @param name without its memory @throws {ClusterError} */
+/**
+ * Finds the best match for a name given without a memory size.
+ * @throws {ClusterError}
+ */
 export function computerNamed(name: string): FoundComputer {
   const words = tellingWords(name);
   const chip = chipOf(words);
@@ -54,7 +57,7 @@ export function computerNamed(name: string): FoundComputer {
   );
   const called = all.filter(({ own }) => isTelling && words.every((word) => own.includes(word)));
   const found = called.length > 0 || chip === undefined ? called : all;
-  // The fewest other words, then the latest.
+  // Prefer the fewest extra words, then the newest.
   const [best] = found.toSorted(
     (a, b) => a.own.length - b.own.length || b.one.id.localeCompare(a.one.id, "en", { numeric: true }),
   );
@@ -78,19 +81,19 @@ function unknown(name: string, chip: string | undefined): string {
   return `--machines: no machine is called ${JSON.stringify(name)}. ${hint} Or say what yours has: ${OWN_EXAMPLE}. All names: npx resonance list computers`;
 }
 
-/** By its name in the catalogue. */
+/** Looks up a computer by its catalogue key. */
 export function computerCalled(id: keyof typeof catalogue): NamedComputer {
   return { id, board: catalogue[id] };
 }
 
-/** The same computer with so much memory, where it is in the catalogue. */
+/** The variant with this much memory, if the catalogue has one. */
 export function withMemory({ board: { name } }: NamedComputer, memoryGib: number): NamedComputer | undefined {
   return computers.find(
     ({ board }) => board.memoryGib === memoryGib && board.name.replace(/ with \d+ GB$/u, "") === name,
   );
 }
 
-/** The smallest first: "a Mac mini M4 with 32 GB". */
+/** All computers, least model memory first. */
 export const bySize = computers.toSorted((one, other) => one.board.models.keptBytes - other.board.models.keptBytes);
 
 /** "Mac mini M4 with 16 GB". */

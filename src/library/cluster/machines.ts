@@ -1,4 +1,4 @@
-/** `--machines "mac mini m4, 2x Raspberry Pi 5"`: which computers there are. */
+/** Parses `--machines "mac mini m4, 2x Raspberry Pi 5"`, including custom specifications. */
 import { modelBytes } from "../../../models/board/computer/computer.ts";
 import { computerLike, type OwnMachine, withMachine } from "../../../models/board/own-machine.ts";
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
@@ -18,28 +18,29 @@ export interface MachineKind {
   /** "Mac mini M4". */
   readonly name: string;
   readonly count: number;
-  /** Its owner gave it its name. */
+  /** The name was given by the user. */
   readonly isNamed: boolean;
-  /** In the catalogue of boards. */
+  /** Key in the board catalogue. */
   readonly board: string;
-  /** What its owner says of it: the rest is as with the board. */
+  /** User overrides of the board's values. */
   readonly own: OwnMachine | undefined;
-  /** The same in words that a scenario has. */
+  /** The overrides in scenario notation. */
   readonly written: { readonly [setting: string]: string } | undefined;
-  /** As the simulator takes it. */
   readonly speed: MachineSpeed;
-  /** What was taken for granted, in phrases that follow "Assumed: ". */
+  /** Defaults that were applied, as phrases that follow "Assumed: ". */
   readonly assumed: readonly string[];
 }
 
 const EXAMPLE = '"mac-mini-m4, 2 raspberry-pi-5"';
-/** Own choice: more than anybody has published of. */
+/** Our choice: more than any published cluster. */
 const MACHINES_MAX = 64;
 
-/** How people count. */
 const NUMBERS = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
-/** Machines as people list them. @throws {ClusterError} */
+/**
+ * Parses a list of machines and groups identical ones.
+ * @throws {ClusterError}
+ */
 export function machinesOf(text: string): readonly MachineKind[] {
   const listed = piecesOf(text).map(machineOf);
   if (listed.length === 0) throw new ClusterError(`--machines has no machine in it. Write for example ${EXAMPLE}.`);
@@ -51,7 +52,7 @@ export function machinesOf(text: string): readonly MachineKind[] {
   return [...kinds.values()].map((same) => ({ ...same[0]!, count: same.reduce((sum, { count }) => sum + count, 0) }));
 }
 
-/** A machine, with the figures that follow it: these have commas between them as well. */
+/** Groups each machine with the specifications that follow it, which are also comma-separated. */
 function piecesOf(text: string): readonly (readonly string[])[] {
   const pieces = text
     .split(/[,;+\n]|\s(?:and|&)\s/u)
@@ -70,7 +71,7 @@ function piecesOf(text: string): readonly (readonly string[])[] {
   return grouped;
 }
 
-/** Figures without a name. */
+/** Error message for specifications without a machine name. */
 function nameless(pieces: readonly string[]): string {
   const end = pieces.findIndex((piece) => figureOf(piece) === undefined);
   const figures = pieces.slice(0, end < 0 ? undefined : end).join(", ");
@@ -92,7 +93,7 @@ function machineOf([written, ...figures]: readonly string[]): MachineKind {
   );
 }
 
-/** One of the catalogue, perhaps with other memory. */
+/** A catalogue machine, optionally with another memory size. */
 function knownMachine(name: string, count: number, { memory, power }: Figures): MachineKind {
   const found = computerNamed(name);
   const computer = (memory === undefined ? undefined : withMemory(found, gibOf(memory))) ?? found;
@@ -107,7 +108,10 @@ function knownMachine(name: string, count: number, { memory, power }: Figures): 
   return { ...kindOf(computer, count, isAsKnown ? undefined : own, called), isNamed: false, assumed };
 }
 
-/** What a model may take of so much memory. @throws {ClusterError} for a graphics card, which has one size */
+/**
+ * The part of this memory available to a model.
+ * @throws {ClusterError} for a graphics card, whose size is fixed
+ */
 function memoryFor({ board }: NamedComputer, size: string): string {
   if (board.memoryOf !== "graphics card")
     return `${Number((modelBytes(board.memoryOf, gibOf(size)) / 1e9).toPrecision(4))} GB`;
@@ -119,7 +123,7 @@ function memoryFor({ board }: NamedComputer, size: string): string {
 /** "2x Raspberry Pi 5", "two Raspberry Pi 5", "Raspberry Pi 5 x2". */
 function counted(written: string): { readonly count: number; readonly name: string } {
   const text = written.replace(/^(?:an?|the|my)\s+/iu, "");
-  // The X of "RTX 3090" counts nothing, and the number behind it is no count.
+  // The X of "RTX 3090" is not a multiplication sign.
   const [, name, after] = /^(.+?)\s*(?:(?<!\p{L})x|[×*])\s*(\d{1,3})$/iu.exec(text) ?? [];
   if (after !== undefined) return { count: checked(Number(after), text), name: name! };
   const [, before, rest] = /^(\d+)\s*(?:[x×*]\s*|\s)(?=\S)(.+)$/iu.exec(text) ?? [];
@@ -134,7 +138,7 @@ function checked(count: number, text: string): number {
   throw new ClusterError(`--machines ${JSON.stringify(text)}: expected one or more of them.`);
 }
 
-/** A machine that nobody has measured: what its owner does not say is as with the computer whose memory is about as fast. */
+/** A user-defined machine. Missing values come from the computer with the closest memory bandwidth. */
 function ownMachine(name: string, count: number, said: Figures): MachineKind {
   if (said.memory === undefined || said.bandwidth === undefined)
     throw new ClusterError(

@@ -1,27 +1,27 @@
-/** `config.json`, as Hugging Face's transformers write it beside a model: its shape, and how its weights are kept. */
+/** Reads a model's shape and weight format from a Hugging Face transformers `config.json`. */
 import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import type { ModelShape } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { unlessFailing } from "../unless-failing.ts";
 
-/** What a model's file tells; what it does not tell of its weights is left out. */
+/** Metadata from a model file. The weight format may be missing. */
 export interface ToldModel {
   readonly shape: ModelShape;
   readonly weightBits?: number | undefined;
-  /** Its weights are not kept in the numbers that it computes with. */
+  /** Weights are stored in another format than the one used for computing. */
   readonly isQuantized?: boolean;
 }
 
-/** A file that is not what it seems, in a phrase: "its header ends after 12 bytes". */
+/** An invalid model file. The message is a phrase: "its header ends after 12 bytes". */
 export class ModelFileError extends Error {
   override readonly name = "ModelFileError";
 }
 
 type Json = { readonly [key: string]: unknown };
 
-/** Larger figures are no model's. Own choice: ten times the largest vocabulary that was published. */
+/** Our choice: ten times the largest published vocabulary. */
 const FIGURE_MAX = 10_000_000;
 
-/** Tells figures by the names that different makers give them. */
+/** Looks up integer fields under the alternative names that vendors use. */
 export class Figures {
   private readonly given: (key: string) => unknown;
   private readonly where: string;
@@ -31,12 +31,12 @@ export class Figures {
     this.given = given;
   }
 
-  /** @throws {ModelFileError} for something else than a count */
+  /** @throws {ModelFileError} if the value is not a valid count */
   maybe(...keys: readonly string[]): number | undefined {
     for (const key of keys) {
       const value = this.given(key);
       if (value === undefined || value === null) continue;
-      // Some models give a figure for each layer: the largest tells what there has to be room for.
+      // Some models give one value per layer; the largest determines the memory needed.
       const figure = Array.isArray(value) ? value.reduce((most, one) => Math.max(most, Number(one)), 0) : value;
       if (typeof figure !== "number" || !Number.isInteger(figure) || figure < 0 || figure > FIGURE_MAX)
         throw new ModelFileError(
@@ -47,7 +47,7 @@ export class Figures {
     return undefined;
   }
 
-  /** @throws {ModelFileError} where it is not there */
+  /** @throws {ModelFileError} if the field is missing */
   need(...keys: readonly string[]): number {
     const found = this.maybe(...keys);
     if (found !== undefined) return found;
@@ -55,10 +55,13 @@ export class Figures {
   }
 }
 
-/** @throws {ModelFileError} */
+/**
+ * Parses the text of a `config.json`.
+ * @throws {ModelFileError}
+ */
 export function configModel(text: string): ToldModel {
   const whole = objectOf(text);
-  // Models that also see or hear have their language model in a group of its own.
+  // Multimodal models nest the language model's settings.
   const config = (whole.text_config ?? whole.llm_config ?? whole) as Json;
   const figures = new Figures("config.json", (key) => config[key]);
   const width = figures.need("hidden_size", "n_embd", "d_model");
@@ -76,7 +79,7 @@ export function configModel(text: string): ToldModel {
       hidden:
         (all && figures.maybe("moe_intermediate_size")) ??
         figures.maybe("intermediate_size", "ffn_dim", "n_inner") ??
-        4 * width, // GPT-2 and its kin leave it out
+        4 * width, // GPT-2 and related models omit it.
       vocabulary: figures.need("vocab_size"),
       ...(all !== undefined && active !== undefined && { experts: { all, active } }),
     },
@@ -87,7 +90,7 @@ export function configModel(text: string): ToldModel {
   };
 }
 
-/** "bfloat16" → 16; `undefined` for what is no such name. */
+/** "bfloat16" → 16; `undefined` for other types. */
 function numberBits(type: unknown): number | undefined {
   const [, bits] = /^(?:torch\.)?b?float(8|16|32)(?:_|$)/u.exec(String(type)) ?? [];
   return bits === undefined ? undefined : Number(bits);
@@ -99,7 +102,7 @@ function objectOf(text: string): Json {
   throw new ModelFileError("it is not a JSON document with settings");
 }
 
-/** A scale of 16 bits for each group of weights, as AWQ, GPTQ and MLX have it; where nothing says how many, 64. */
+/** One 16-bit scale per group of weights, as in AWQ, GPTQ and MLX. The default group size is 64. */
 const SCALE_BITS = 16;
 
 function quantizedBits(given: Json): number | undefined {
@@ -112,14 +115,14 @@ function quantizedBits(given: Json): number | undefined {
 }
 
 export interface BytesOfFile {
-  /** @throws {ModelFileError} where the file ends before */
+  /** @throws {ModelFileError} if the range is past the end of the file */
   at(from: number, length: number): Buffer;
 }
 
-/** Values in headers are small and lie one behind the other. */
+/** Header values are small and contiguous, so reads are buffered. */
 const PIECE = 2 ** 20;
 
-/** Opens a file for some work, and closes it. @throws what the system says */
+/** Opens a file, runs `work` on it and closes it. File system errors propagate. */
 export function withBytes<A>(path: string, work: (file: BytesOfFile) => A): A {
   const file = openSync(path, "r");
   let pieceAt = 0;

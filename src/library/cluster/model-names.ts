@@ -1,4 +1,4 @@
-/** Which language model people mean: "llama3.1:8b", "meta-llama/Llama-3.3-70B-Instruct", "gpt oss". */
+/** Resolves language model names such as "llama3.1:8b", "meta-llama/Llama-3.3-70B-Instruct" or "gpt oss". */
 import { listWords } from "../../../reports/protocols/words.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../sim/protocol/resonance/inference/language-models.ts";
@@ -7,8 +7,8 @@ import { ClusterError, nearTo } from "./words.ts";
 type Id = keyof typeof languageModels;
 
 /**
- * Other models that have the shape of one in the catalogue, and longer names of the same. Source: the catalogue; of Qwen 2.5 Coder
- * and DeepSeek's copies, Lightning-AI/litgpt, config.py.
+ * Longer names of catalogue models, and other models of the same shape. Source: the catalogue; for Qwen 2.5 Coder and DeepSeek's distilled
+ * models, Lightning-AI/litgpt, config.py.
  */
 const ALSO: { readonly [id in Id]?: readonly string[] } = {
   "llama-3-8b": ["Llama 3.1 8B", "DeepSeek R1 Distill Llama 8B"],
@@ -24,9 +24,9 @@ const ALSO: { readonly [id in Id]?: readonly string[] } = {
 };
 
 /**
- * What Ollama gives who names no size. Source: ollama/ollama, README.md, 2025 (Llama 3.1 to 3.3, Gemma 3); sizes and parameters that its
- * `latest` has in lists of installed models: Llama 2, Llama 3 (7B, 8.0B), Qwen 2.5 (7.6B: open-webui/open-webui, pull 12860), Qwen 3
- * (5.2 GB, as 8B), gpt-oss (14 GB, as 20B).
+ * Ollama's default for a name without a size. Source: ollama/ollama, README.md, 2025 (Llama 3.1 to 3.3, Gemma 3); the size of `latest` in
+ * lists of installed models: Llama 2, Llama 3 (7B, 8.0B), Qwen 2.5 (7.6B: open-webui/open-webui, pull 12860), Qwen 3 (5.2 GB, as 8B),
+ * gpt-oss (14 GB, as 20B).
  */
 const WITHOUT_SIZE: { readonly [words: string]: Id } = {
   "llama 2": "llama-2-7b",
@@ -40,21 +40,20 @@ const WITHOUT_SIZE: { readonly [words: string]: Id } = {
   "gpt oss": "gpt-oss-20b",
 };
 
-/** What publishers add to a model's name without another shape; four digits are a date. */
+/** Parts of a name that do not affect the model's shape; four digits are a date. */
 const ADDED = /^(?:\d{4}|instruct|chat|it|hf|gguf|mlx|meta|latest|base|text|v|the|model)$/u;
 
-/** Words, versions and sizes: "Llama-3.1-8B-Instruct" → llama, 3.1, 8b. */
+/** Splits a name into words, versions and sizes: "Llama-3.1-8B-Instruct" → llama, 3.1, 8b. */
 function wordsOf(name: string): readonly string[] {
   const joined = name.toLowerCase().replaceAll(/(?<=\d)\s+(?=b(?!\p{L}))/gu, "");
   const pieces = joined.match(/\d+(?:\.\d+)?(?:x\d+)?b(?!\p{L})|a\d+b|\d+(?:\.\d+)?|\p{L}+/gu) ?? [];
   return pieces.filter((piece) => !ADDED.test(piece));
 }
 
-/** A model of the catalogue. */
 export interface NamedModel {
   readonly id: Id;
   readonly model: LanguageModel;
-  /** The name leaves open which one it is: what was taken. */
+  /** The name was not an exact match. */
   readonly isChosen: boolean;
 }
 
@@ -64,8 +63,8 @@ const catalogue = Object.entries<LanguageModel>(languageModels).map(([id, { name
 }));
 
 /**
- * The model that has all words of a name; of several, the one that has no others, else the one that Ollama gives.
- * @throws {ClusterError} where there is none, or nothing tells which one is meant
+ * Finds the model whose name has all the given words. Of several, prefers an exact match, then Ollama's default.
+ * @throws {ClusterError} if the name is unknown or ambiguous
  */
 export function modelNamed(name: string): NamedModel {
   const words = wordsOf(name);

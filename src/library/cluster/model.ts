@@ -1,4 +1,4 @@
-/** `--model`: a name of the catalogue as people write it, or a file with a model. */
+/** Resolves `--model`: a catalogue name or a model file. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import {
@@ -14,22 +14,24 @@ import { modelNamed } from "./model-names.ts";
 import { splitQuantization, weightBitsOf } from "./weight-bits.ts";
 import { ClusterError } from "./words.ts";
 
-/** A model that was asked for. */
 export interface AskedModel {
   readonly model: LanguageModel;
-  /** As a scenario names it. */
+  /** The scenario's `model` setting. */
   readonly setting: string | (ModelShape & { readonly weightBits: number });
-  /** What was taken for granted, in phrases that follow "Assumed: ". */
+  /** Assumptions made, as phrases that follow "Assumed: ". */
   readonly assumed: readonly string[];
 }
 
 const CONFIG = "config.json";
-/** Own choice: the largest published ones have some 100 kB. */
+/** Our choice: the largest published ones are about 100 kB. */
 const CONFIG_MAX_BYTES = 10e6;
-/** Q4_0 of ggml, where nothing says how weights are kept: most people run models in 4 bits. */
+/** ggml's Q4_0: most people run models in 4 bits. */
 const USUAL_BITS = 4.5;
 
-/** @throws {ClusterError} */
+/**
+ * Resolves the values of `--model` and `--quantization`.
+ * @throws {ClusterError}
+ */
 export function modelOf(text: string, quantization: string | undefined): AskedModel {
   if (existsSync(text)) return ownModel(text, quantization);
   if (/[\\/]$|\.(?:gguf|safetensors|json|bin|pth?)$/iu.test(text))
@@ -46,7 +48,7 @@ export function modelOf(text: string, quantization: string | undefined): AskedMo
   return { ...ownSetting(withWeightBits(model, weightBits)), assumed };
 }
 
-/** Weights that are −1, 0 or 1, and experts in 4 bits, are as their publisher has them. */
+/** Ternary weights and 4-bit experts are used as published, so they need no assumption. */
 function assumedBits({ isTernary, expertBits, weightBits }: LanguageModel): readonly string[] {
   return isTernary || expertBits !== undefined ? [] : [`weights in ${Math.floor(weightBits)} bits (--quantization)`];
 }
@@ -89,7 +91,7 @@ function configIn(file: string): ToldModel {
   return configModel(readFileSync(file, "utf8"));
 }
 
-/** The group of settings that a scenario has for a model that the catalogue does not have: all its weights are of one form. */
+/** Scenario settings for a model outside the catalogue. All its weights have the same width. */
 function ownSetting({ name, source, ...model }: LanguageModel): Omit<AskedModel, "assumed"> {
   const { layers, width, queryWidth, keyWidth, keyHeads, hidden, experts, vocabulary, weightBits } = model;
   const setting = {
@@ -100,14 +102,17 @@ function ownSetting({ name, source, ...model }: LanguageModel): Omit<AskedModel,
   return { model: { name, source, ...setting }, setting };
 }
 
-// The header of a safetensors file: in how many bits its weights are. The model's shape is in `config.json` beside it.
-// Source: huggingface/safetensors, README.md: the header's length in 8 bytes, then as much JSON, up to 100 MB.
+// Safetensors layout: the header length in 8 bytes, then up to 100 MB of JSON (huggingface/safetensors, README.md). The model's shape is in
+// the adjacent `config.json`.
 
 const HEADER_MAX = 100e6;
-/** Bits of an element, as in the name of its type: BF16, F8_E4M3, I64. */
+/** Matches the bit width in a type name: BF16, F8_E4M3, I64. */
 const BITS = /^[A-Z]+(\d+)/u;
 
-/** Bits of most of the weights; `undefined` where they are packed into integers. @throws {ModelFileError} */
+/**
+ * Bit width of most weights; `undefined` if they are packed into integers.
+ * @throws {ModelFileError}
+ */
 function storedBits(file: BytesOfFile): number | undefined {
   const length = Number(file.at(0, 8).readBigUInt64LE());
   if (length < 2 || length > HEADER_MAX) throw new ModelFileError("it does not begin as safetensors do");

@@ -1,19 +1,18 @@
-/** `--network wifi`, `--network "40 ms"`: what connects the machines. */
+/** The network between a cluster's machines: `--network wifi`, `--network "40 ms"`. */
 import { type LocalNetwork, localNetworks } from "../../../models/link/local-networks.ts";
 import { parseQuantity, printQuantity } from "../../scenario/quantity.ts";
 import { ClusterError } from "./words.ts";
 
 export interface Network {
-  /** After "over": "Wi-Fi". */
+  /** Display name, such as "Wi-Fi". */
   readonly name: string;
   /** Settings of a `switched` link. */
   readonly link: { readonly network: string; readonly roundTrip?: string; readonly bitRate?: string };
-  /** Usual time for a short message to its receiver, µs. */
+  /** Typical one-way delay of a short message. */
   readonly oneWayUs: number;
   readonly bitRate: number;
-  /** Whether each message takes as long as the last of its length. */
   readonly isSteady: boolean;
-  /** Nobody named it. */
+  /** `--network` was not given. */
   readonly isAssumed: boolean;
 }
 
@@ -32,7 +31,7 @@ const NAMES: { readonly [network in Known]: string } = {
   internet: "the internet",
 };
 
-/** What people call them, the special before the general. */
+/** Accepted spellings, most specific first. */
 const CALLED: readonly (readonly [pattern: RegExp, network: Known])[] = [
   [/rdma/u, "thunderbolt-rdma"],
   [/thunderbolt|^tb ?[345]$/u, "thunderbolt"],
@@ -46,7 +45,10 @@ const CALLED: readonly (readonly [pattern: RegExp, network: Known])[] = [
   [/^1? ?-?g(?:b|ig)|ethernet|cable|^e?lan$|switch/u, "gigabit"],
 ];
 
-/** @throws {ClusterError} */
+/**
+ * Parses `--network`: a name, a round-trip time, a bit rate, or several of these.
+ * @throws {ClusterError}
+ */
 export function networkOf(text: string | undefined): Network {
   const pieces = (text ?? "gigabit").split(/[,;]/u).map((piece) => piece.trim());
   let network: Known | undefined;
@@ -87,7 +89,7 @@ function withFigures(network: Known, { roundTripUs, bitRate, isNamed, isAssumed 
       ...(roundTripUs !== undefined && { roundTrip: String(printQuantity("time", roundTripUs)) }),
       ...(bitRate !== undefined && { bitRate: String(printQuantity("data-rate", bitRate)) }),
     },
-    oneWayUs: Math.sqrt(shortest * longest) / 2, // long ones are rare
+    oneWayUs: Math.sqrt(shortest * longest) / 2, // geometric mean: long delays are rare
     bitRate: bitRate ?? known.bitRate,
     isSteady: shortest === longest,
     isAssumed,

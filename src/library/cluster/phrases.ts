@@ -1,20 +1,19 @@
-/** Machines, speeds and sizes in words. */
 import { count, fewDigits } from "../../../reports/number.ts";
 import { listWords } from "../../../reports/protocols/words.ts";
 import type { Machine } from "./ways.ts";
 
-/** "21 tokens a second", "0.28 tokens a second". */
+/** Formats a speed: "21 tokens a second". */
 export function speedWords(tokensPerS: number): string {
   return `${fewDigits(tokensPerS)} tokens a second`;
 }
 
-/** "39.7 GB". */
+/** Formats a size: "39.7 GB". */
 export function gigabytes(bytes: number): string {
   const size = bytes / 1e9;
   return `${size >= 100 ? count(size) : size.toFixed(1)} GB`;
 }
 
-/** "the Mac mini M4 and 2 of the 3 Raspberry Pi 5". @param all that there are */
+/** Names a subset of `all`: "the Mac mini M4 and 2 of the 3 Raspberry Pi 5". */
 export function machineWords(some: readonly Machine[], all: readonly Machine[]): string {
   const kinds = [...new Set(some.map(({ kind }) => kind))];
   const words = kinds.map((kind) => {

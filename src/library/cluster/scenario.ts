@@ -1,4 +1,4 @@
-/** The scenario that answers a question about a cluster, as a file that people can run and change. */
+/** Generates the editable scenario file that `resonance cluster` simulates. */
 import { stringify } from "yaml";
 import { US_PER_S } from "../../../sim/base/units.ts";
 import type { AskedModel } from "./model.ts";
@@ -7,22 +7,22 @@ import { expectedSpeed, type Machine, type Part, type Question, type Way } from 
 
 const COMMENT =
   'Written by "resonance cluster". Adjust the values to your machines, then: npx resonance run FILE, or npx resonance sweep FILE';
-/** Tokens that the slowest way writes, at least: own choice, so that delays that vary even out. */
+/** Tokens for the slowest strategy to generate, so that varying delays average out. Our choice. */
 const TOKENS = 30;
 const TOKENS_FEWEST = 4;
-/** Messages of one world: some second of work. Own choice. */
+/** Messages per run: about a second of computing. Our choice. */
 const MESSAGES = 150_000;
-/** Worlds, where delays vary from one to the next; more are not needed for two digits. Own choice. */
+/** Replications when delays are random; enough for two digits. Our choice. */
 export const WORLDS = 4;
 
-/** For how long ways are simulated, s: until each has written some tokens, unless others would have to send too much meanwhile. */
+/** Simulated time: until every strategy has generated some tokens, within the message budget if possible. */
 function durationS(ways: readonly Way[]): number {
   return Math.ceil(
     Math.max(1, untilS(ways, TOKENS_FEWEST), Math.min(untilS(ways, TOKENS), MESSAGES / messagesPerS(ways))),
   );
 }
 
-/** Until each way has written so many tokens to each user. */
+/** Time until every strategy has generated `tokens` tokens for each user. */
 function untilS(ways: readonly Way[], tokens: number): number {
   const times = ways
     .flatMap(({ parts }) => parts)
@@ -37,8 +37,8 @@ function messagesPerS(ways: readonly Way[]): number {
 }
 
 /**
- * Ways that are simulated together, those with the fastest one first: all, unless those that send much would have to go on for long
- * until a slow one has read its question.
+ * Groups strategies into simulations, fastest first. There is one group unless tensor parallelism would exceed the message budget while a
+ * slow strategy processes its prompt.
  */
 export function roundsOf(ways: readonly Way[]): readonly (readonly Way[])[] {
   if (untilS(ways, TOKENS_FEWEST) * messagesPerS(ways) <= MESSAGES) return [ways];
@@ -48,7 +48,7 @@ export function roundsOf(ways: readonly Way[]): readonly (readonly Way[])[] {
     .toSorted((one, other) => speed(other) - speed(one));
 }
 
-/** Its text. */
+/** Returns the scenario as YAML. */
 export function scenarioOf(title: string, question: Question, asked: AskedModel, ways: readonly Way[]): string {
   const { network } = question;
   const parts = ways.flatMap((way) => way.parts);
@@ -83,12 +83,12 @@ export function scenarioOf(title: string, question: Question, asked: AskedModel,
   return `# ${COMMENT}\n${stringify(settings, { lineWidth: 120, flowCollectionPadding: true })}`;
 }
 
-/** Whether the next world can be another one. */
+/** Whether results vary with the seed. */
 export function needsWorlds({ isSteady }: Network, machines: readonly Machine[]): boolean {
   return !isSteady && machines.length > 1;
 }
 
-/** @param names of the machines in the scenario */
+/** @param names the machines' names in the scenario */
 function protocolOf(
   { split, machines }: Part,
   { talk }: Question,

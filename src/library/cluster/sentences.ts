@@ -1,4 +1,4 @@
-/** The answer in sentences: what to use, how fast that is, what sharing would bring, and when it helps. */
+/** The recommendation of `resonance cluster` as text: best strategy, its speed, alternatives and assumptions. */
 import { fewDigits } from "../../../reports/number.ts";
 import { capital, listWords } from "../../../reports/protocols/words.ts";
 import type { Result } from "./answer.ts";
@@ -6,22 +6,28 @@ import { gigabytes, machineWords, speedWords } from "./phrases.ts";
 import { type Machine, neededBytes, type Question, type WayKind } from "./ways.ts";
 
 /**
- * A way has to be so many times as fast as a simpler one to be worth it. Own choice: of published clusters, two thirds were predicted
- * that well, and most of the others were slower than predicted.
+ * Speed-up that justifies a more complex strategy. Our choice: two thirds of published clusters were predicted within this factor, and most
+ * of the others were slower than predicted.
  */
 const WORTH = 1.2;
-/** The simplest first. Copies need no program that computes the tokens of several users together, or do with fewer of them. */
+/** Copies come first: they need little or no batching across users. */
 const SIMPLE: readonly WayKind[] = ["copies", "alone", "pipeline", "tensor", "8-bit", "json"];
-/** A longer wait for an answer's first token is worth a sentence, s. Own choice. */
+/** A longer time to first token is mentioned. Our choice. */
 const LONG_S = 10;
 
-/** What to take: the simplest of those that answer nearly as soon as the first. @param results the soonest first */
+/**
+ * Chooses the simplest strategy that is nearly as fast as the fastest.
+ * @param results fastest first
+ */
 export function bestOf(results: readonly Result[]): Result {
   const able = results.filter(({ answerS }) => answerS <= WORTH * results[0]!.answerS);
   return able.toSorted((one, other) => SIMPLE.indexOf(one.kind) - SIMPLE.indexOf(other.kind))[0]!;
 }
 
-/** @param results the soonest first */
+/**
+ * Formats the recommendation as sentences.
+ * @param results fastest first
+ */
 export function answerSentences(question: Question, results: readonly Result[]): readonly string[] {
   const { machines, talk } = question;
   const best = bestOf(results);
@@ -43,7 +49,7 @@ function headline({ machines, network, users, model }: Question, best: Result): 
   return `${how} ${who}: ${speed} over ${network.name}.`;
 }
 
-/** Whether programs mostly reach less: published ones that split layers, or compute the tokens of several users together. */
+/** Whether published implementations mostly fall short of the prediction: tensor parallelism and batching. */
 function isHopeful({ kind, way }: Result): boolean {
   return kind === "tensor" || way.parts.some(({ split }) => split.batch > 1);
 }
@@ -79,7 +85,7 @@ function alternatives(question: Question, results: readonly Result[], best: Resu
   ];
 }
 
-/** What sharing would bring where it brings little or nothing, and what it is good for. */
+/** Describes distribution when it gains little or nothing, and when it would help. */
 function sharedSentences(question: Question, results: readonly Result[], best: Result): readonly string[] {
   const { machines, network, users } = question;
   const shared = sharedIn(question, results);
@@ -96,7 +102,7 @@ function sharedSentences(question: Question, results: readonly Result[], best: R
   ];
 }
 
-/** The fastest way that all machines take part in, else the fastest of several. */
+/** The fastest distributed strategy, preferring one that uses all machines. */
 function sharedIn({ machines }: Question, results: readonly Result[]): Result | undefined {
   const shared = results.filter(({ kind }) => kind === "pipeline" || kind === "tensor");
   return shared.find((one) => machinesIn(one).length === machines.length) ?? shared[0];
@@ -110,7 +116,7 @@ function otherWords(rest: readonly Machine[], all: readonly Machine[]): string {
   return rest.length === 1 ? "the other one" : `the ${rest.length} others`;
 }
 
-/** Of copies, one of each kind. */
+/** The machines that a result uses; for copies, one of each kind. */
 export function machinesIn({ way }: Result): readonly Machine[] {
   return way.parts.flatMap(({ machines }) => machines);
 }
@@ -119,7 +125,7 @@ export function machinesIn({ way }: Result): readonly Machine[] {
 const TOGETHER =
   "a program that computes the tokens of several users together at full speed (llama.cpp on a Mac writes three times as many for eight users as for one: its pull 10581)";
 
-/** What was taken for granted, as nobody said it. @param ofModel phrases about the model */
+/** Lists the defaults assumed for options that were not given. */
 export function assumedSentence(
   { network, machines, talk, users }: Question,
   isTalkSaid: boolean,

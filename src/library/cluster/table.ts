@@ -1,4 +1,4 @@
-/** The ways to run a model, side by side. */
+/** The table that compares strategies for running a model. */
 import { fewDigits } from "../../../reports/number.ts";
 import { alignedLines } from "../../../reports/text.ts";
 import type { Result } from "./answer.ts";
@@ -8,7 +8,7 @@ import type { Question } from "./ways.ts";
 
 const TITLES = ["soonest first", "tokens/s", "first token", "answer", "J a token", "limited by", "layers"];
 
-/** Its lines. */
+/** Returns the table's lines. */
 export function tableOf(question: Question, results: readonly Result[]): readonly string[] {
   return alignedLines([
     TITLES,
@@ -24,7 +24,7 @@ export function tableOf(question: Question, results: readonly Result[]): readonl
   ]);
 }
 
-/** "pipeline of 3, states as JSON". */
+/** Names a strategy: "pipeline of 3, states as JSON". */
 export function wayWords({ machines }: Question, result: Result): string {
   const taking = machinesIn(result);
   if (result.kind === "alone") return `${machineWords(taking, taking).replace(/^the /u, "")} alone`;
@@ -36,7 +36,7 @@ export function wayWords({ machines }: Question, result: Result): string {
   return `pipeline of ${many}${form}`;
 }
 
-/** "Raspberry Pi 5 1 + 1, Mac mini M4 30". */
+/** Formats the layers per machine: "Raspberry Pi 5 1 + 1, Mac mini M4 30". */
 export function layerWords({ kind, way }: Result): string {
   const { split, machines } = way.parts[0]!;
   if (kind === "alone" || kind === "copies") return "all";

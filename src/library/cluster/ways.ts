@@ -1,4 +1,4 @@
-/** The ways to run a model on some machines that are worth a simulation. */
+/** Candidate strategies for running a language model on a cluster: one machine, copies, pipeline or tensor parallelism. */
 import type { MachineSpeed } from "../../../sim/protocol/mesh/machine.ts";
 import { bestCut, layersHeld, layerTimeUs } from "../../../sim/protocol/resonance/inference/cut.ts";
 import type { LanguageModel } from "../../../sim/protocol/resonance/inference/language-model.ts";
@@ -7,9 +7,8 @@ import { type Estimate, estimate, type Split, type Talk } from "./estimate.ts";
 import type { MachineKind } from "./machines.ts";
 import type { Network } from "./network.ts";
 
-/** One machine of those that there are. */
 export interface Machine extends MachineSpeed {
-  /** In the scenario. */
+  /** Name in the scenario. */
   readonly name: string;
   readonly kind: MachineKind;
 }
@@ -22,41 +21,40 @@ export interface Question {
   readonly talk: Talk;
 }
 
-/** A part of a way that is simulated by itself: copies of a model know nothing of each other. */
+/** A part of a strategy that is simulated separately; copies of a model are independent. */
 export interface Part {
   /** The protocol's name in the scenario. */
   readonly protocol: string;
   readonly split: Split;
   readonly machines: readonly Machine[];
   readonly expected: Estimate;
-  /** So many machines, or groups of them, do the same. */
+  /** Number of identical machines or groups that this part represents. */
   readonly times: number;
 }
 
 export type WayKind = "alone" | "copies" | "pipeline" | "tensor" | "json" | "8-bit";
 
-/** A way to run the model. */
 export interface Way {
   readonly kind: WayKind;
   readonly parts: readonly Part[];
 }
 
-/** By how much a rival's speed or first token has to differ to be worth a simulation: own choice. */
+/** A variant is simulated only if its speed or time to first token differs by more than this. Our choice. */
 const MATTERS = 0.03;
 
-/** The machines, with their names in the scenario. */
+/** Expands machine kinds into individually named machines. */
 export function listedMachines(kinds: readonly MachineKind[]): readonly Machine[] {
   return kinds
     .flatMap((kind) => Array.from({ length: kind.count }, () => kind))
     .map((kind, place) => ({ ...kind.speed, name: `machine-${place + 1}`, kind }));
 }
 
-/** Bytes that the model takes in one memory, with what is said in all conversations. */
+/** Memory needed on a single machine: the weights plus the context of all users. */
 export function neededBytes({ model, users, talk }: Question): number {
   return shareBytes(model, { layers: model.layers, part: 1, output: 1 }, users * (talk.prompt + talk.answer));
 }
 
-/** @returns none where the machines do not hold the model, even together */
+/** Lists the strategies worth simulating; none if the model does not fit in all machines together. */
 export function waysOf(question: Question): readonly Way[] {
   const { machines, users } = question;
   const kinds = [...new Map(machines.map((machine) => [machine.kind, machine])).values()];
@@ -86,7 +84,7 @@ function partOf(question: Question, protocol: string, split: Split, machines: re
   return { protocol, split, machines, times, expected: estimate(model, split, network, talk) };
 }
 
-/** Each machine that holds the model answers some of the users: each is served where that adds most tokens. */
+/** A copy on each machine that can hold the model. Users are assigned greedily, by gain in tokens/s. */
 function copiesOf(question: Question): readonly Way[] {
   const served = question.machines.map((machine) => ({ machine, users: 0 }));
   const known = new Map<string, Part | undefined>();
@@ -120,11 +118,11 @@ function copiesOf(question: Question): readonly Way[] {
   return [{ kind: "copies", parts }];
 }
 
-/** Over all machines, and over those alone that serve best; the better one also with states in other forms. */
+/** Pipelines over all machines and over the best subset, plus other state encodings for the better one. */
 function pipelineOf(question: Question): readonly Way[] {
   const { model, machines } = question;
   const timeUs = (machine: Machine) => layerTimeUs(model, machine);
-  // The last one computes the output as well: the fastest.
+  // The fastest machine goes last, as it also computes the output.
   const slowestFirst = machines.toSorted((one, other) => timeUs(other) - timeUs(one));
   const some = machines.flatMap((_, left) => {
     const taking = slowestFirst.slice(left);
@@ -164,7 +162,7 @@ function pipeline(question: Question, machines: readonly Machine[]): Part | unde
   return partOf(question, `pipeline-of-${machines.length}`, split, machines);
 }
 
-/** Over equal machines, as many as serve best. */
+/** Tensor parallelism over the best number of identical machines. */
 function tensorOf(question: Question): readonly Way[] {
   const { model, machines, users, talk } = question;
   const tokens = users * (talk.prompt + talk.answer);
@@ -186,7 +184,7 @@ function tensorOf(question: Question): readonly Way[] {
   return [{ kind: "tensor", parts: [best] }];
 }
 
-/** Tokens a second by the formula, of all its parts together. */
+/** Analytical estimate of tokens/s, summed over all parts. */
 export function expectedSpeed({ parts }: Way): number {
   return parts.reduce((sum, { expected, times }) => sum + times * expected.tokensPerS, 0);
 }

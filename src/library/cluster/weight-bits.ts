@@ -1,8 +1,8 @@
-/** `--quantization q4`: bits in which a weight is kept, scales included. */
+/** Parses `--quantization q4` into bits per weight, including scale factors. */
 import { ClusterError } from "./words.ts";
 
 /**
- * As a whole file has them, since some matrices are kept more finely than its name says. Source: ggml-org/llama.cpp,
+ * Averages over a whole file, since some matrices have more precision than the name implies. Source: ggml-org/llama.cpp,
  * tools/quantize/README.md, for Llama 3.1 8B; q4, q8 and mxfp4: a block of 32 weights with its scale.
  */
 const BITS: { readonly [name: string]: number } = {
@@ -23,7 +23,6 @@ const BITS: { readonly [name: string]: number } = {
   q2: 3.16,
 };
 
-/** The same by other names. */
 const SAME: { readonly [name: string]: string } = {
   ...{ fp32: "f32", fp16: "f16", bf16: "f16", "16bit": "f16", "16": "f16", original: "f16", none: "f16" },
   ...{ fp8: "f8", int8: "q8", "8bit": "q8", "8": "q8", "q8-0": "q8", q80: "q8" },
@@ -49,20 +48,23 @@ const written = (name: string) =>
     .replaceAll("_", "-")
     .replace(/[-\s]?bits?$/u, "bit");
 
-/** Bits of a weight; `undefined` for a name that nobody uses. */
+/** Bits per weight; `undefined` for an unknown name. */
 export function bitsOf(name: string): number | undefined {
   const known = SAME[written(name)] ?? written(name);
   return Object.hasOwn(BITS, known) ? BITS[known] : undefined;
 }
 
-/** @throws {ClusterError} with what there is */
+/**
+ * Bits per weight.
+ * @throws {ClusterError} for an unknown name
+ */
 export function weightBitsOf(name: string): number {
   const bits = bitsOf(name);
   if (bits !== undefined) return bits;
   throw new ClusterError(`--quantization ${JSON.stringify(name)}: expected one of ${Object.keys(BITS).join(", ")}.`);
 }
 
-/** A name of a quantization at the end of a model's: "llama3:8b-q4_K_M", "Llama-3-8B-4bit". */
+/** Splits a quantization suffix off a model name: "llama3:8b-q4_K_M", "Llama-3-8B-4bit". */
 export function splitQuantization(name: string): { readonly name: string; readonly quantization?: string } {
   const found = /[-_:. ]((?:i?q[2-8](?:[-_]\w+)*)|b?f(?:p)?(?:8|16|32)|int[48]|mxfp4|awq|gptq|[2-8][- ]?bits?)$/iu.exec(
     name,

@@ -1,12 +1,11 @@
-/** Names as people write them: "2x Raspberry Pi 5s", "llama3:8b". */
+/** Fuzzy matching of machine and model names: "2x Raspberry Pi 5s", "llama3:8b". */
 import { didYouMean } from "../../scenario/fault.ts";
 
-/** What was asked for is not known, or is wrong. The message is for people: what, and what would do. */
+/** Unknown or invalid cluster input. The message gives the cause and the remedy. */
 export class ClusterError extends Error {
   override readonly name = "ClusterError";
 }
 
-/** Words that people write in short. */
 const LONG_FORMS: { readonly [word: string]: readonly string[] } = {
   rpi: ["raspberry", "pi"],
   raspi: ["raspberry", "pi"],
@@ -15,7 +14,7 @@ const LONG_FORMS: { readonly [word: string]: readonly string[] } = {
   macstudio: ["mac", "studio"],
 };
 
-/** The words of a name, in small letters, each number by itself and no word in the plural. */
+/** Splits a name into numbers and lower-case singular words. */
 export function wordsOf(name: string): readonly string[] {
   const pieces = name.toLowerCase().match(/\p{L}+|\d+/gu) ?? [];
   return pieces.flatMap((piece, place) => {
@@ -25,16 +24,14 @@ export function wordsOf(name: string): readonly string[] {
   });
 }
 
-/** Something that has a name, and perhaps more of them. */
 export interface Named {
   readonly id: string;
   readonly names: readonly string[];
 }
 
-/** So many names stand in a message. */
 const NEAR = 4;
 
-/** Names that come near to what was written: those with most of its words, else one that is spelled alike. */
+/** Finds the entries that share the most words with the input, or else one with a similar spelling. */
 export function nearTo(written: string, all: readonly Named[]): readonly string[] {
   const words = wordsOf(written);
   const shared = ({ id, names }: Named) => {

@@ -1,13 +1,13 @@
-/** Rules of alarm as people say them: ">62 °C", "<5", "<5 °C or >30 °C", "10 °C in 15 min". */
+/** Parses `--alarm` (">62 °C", "<5 °C or >30 °C", "10 °C in 15 min") and checks the rule against a log. */
 import { LogError } from "../../files/log/log-error.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { parseQuantity } from "../../scenario/quantity.ts";
 import { withPoints } from "./amounts.ts";
 
-/** What a rule of alarm looks like. */
+/** The accepted syntax, for error messages. */
 export const ALARM_EXPECTED = 'a limit such as ">62 °C" or "<5 °C or >30 °C", or a change such as "10 °C in 15 min"';
 
-/** A rule as a scenario has it, and the unit that it names; `undefined` for a text that is none. */
+/** An alarm rule in scenario form, with its unit. */
 export interface SaidAlarm {
   readonly rule: FreeSettings;
   readonly unit: string | undefined;
@@ -43,7 +43,7 @@ function limitOf(text: string) {
   return { side, value: limit.value, unit: limit.unit };
 }
 
-/** @param said of the alarm @param unit of the log */
+/** Error for an alarm whose unit differs from the log's `unit`. */
 export function otherUnit(said: string, unit: string): LogError {
   return new LogError({
     path: "alarm",

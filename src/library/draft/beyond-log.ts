@@ -1,17 +1,17 @@
-/** Alarms that do not fit a log: its readings never reach them, or some nodes never leave them. */
+/** An alarm limit that a log's readings never reach. */
 import { shortList } from "../../files/log/time-column.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { NodeRange } from "./draft.ts";
 import type { Extremes } from "./suggest.ts";
 
 export interface Beyond {
-  /** How far the log gets: "the highest reading is 114.579". */
+  /** The log's extreme: "the highest reading is 114.579". */
   readonly words: string;
-  /** The limit is further away than the log's readings are from each other, as where a digit too many was typed. */
+  /** The gap to the limit exceeds the range of the readings, which suggests a typo. */
   readonly isFar: boolean;
 }
 
-/** `undefined` where the log reaches it, or where that cannot be said. @param rule as a scenario has it */
+/** Describes an alarm that the log never reaches; `undefined` if it is reached or has no fixed limit. */
 export function beyondLog(rule: FreeSettings | undefined, { min, max }: Extremes): Beyond | undefined {
   const [low, high] = limitsOf(rule);
   const sides = [
@@ -25,17 +25,15 @@ export function beyondLog(rule: FreeSettings | undefined, { min, max }: Extremes
   };
 }
 
-/** The limits of a rule; NaN where there is none. */
+/** The lower and upper limit; NaN if absent. */
 function limitsOf({ above, below, outside }: FreeSettings = {}): readonly number[] {
   return ((outside ?? [below, above]) as readonly unknown[]).map((said) => Number.parseFloat(String(said)));
 }
 
-// An alarm that some nodes' readings never leave: it cannot begin there, so nothing shows whether it would be noticed.
 
-/** Nodes that are named one by one. */
 const NAMED = 3;
 
-/** Says so where an alarm for all nodes holds for every reading of some of them. @param rule as a scenario has it */
+/** Warns of nodes whose readings are all in alarm: without an onset, detection cannot be measured. */
 export function constantAlarm(rule: FreeSettings | undefined, ranges: readonly NodeRange[]): string | undefined {
   const always = ranges.filter((range) => isAlways(rule, range)).map(({ node }) => node);
   if (always.length === 0) return undefined;

@@ -1,4 +1,4 @@
-/** From a log of readings to the text of a scenario that can be run. */
+/** Drafts a runnable scenario from a sensor log. */
 import { relative, resolve, sep } from "node:path";
 import type { Priority } from "../../files/log/event-choice.ts";
 import { settle } from "../../files/log/settle.ts";
@@ -15,43 +15,41 @@ import { draftOfTexts, SHARED_BY } from "./texts-draft.ts";
 
 const US_PER_S = 1e6;
 
-/** What is known beside the file. */
 export interface DraftOptions {
   /** Whether these columns will each be read as a node afterwards, so that no note need suggest it. */
   readonly readsAll?: (alike: readonly string[]) => boolean;
   readonly wishes?: Wishes | undefined;
   /** The unit of the readings. */
   readonly unit: string | undefined;
-  /** The rule of alarm and its unit; left out: examples that the log reaches. */
+  /** Default: example limits that the log reaches. */
   readonly alarm?: SaidAlarm | undefined;
-  /** The folder in which the scenario will lie. */
+  /** The folder that will hold the scenario. */
   readonly folder: string;
 }
 
-/** Those of a node. */
+/** The range of one node's readings. */
 export interface NodeRange extends Extremes {
   readonly node: string;
 }
 
-/** A scenario, and what its author must know of the log. */
+/** A drafted scenario, with notes on its log. */
 export interface Draft {
   readonly text: string;
-  /** How the log was understood, in a sentence, and what is peculiar about it. */
+  /** A summary of the log, then any warnings. */
   readonly sentences: readonly string[];
-  /** Of the nodes that the log names. */
+  /** One per node named in the log. */
   readonly ranges: readonly NodeRange[];
-  /** Of the whole log; `undefined` for texts. */
+  /** Over the whole log; `undefined` for text logs. */
   readonly extremes?: Extremes;
-  /** Of texts: a column that may mark events, where nobody has said which of its values do. */
+  /** Text logs: a column that may mark events, if no event values were given. */
   readonly priority?: Priority | undefined;
-  /** Columns that may each be a sensor of its own, where only the first of them is read. */
+  /** Columns that may be separate sensors, of which only the first is read. */
   readonly alike: readonly string[];
 }
 
 /**
- * Writes a scenario for a log.
- * @param file its path @param log its content
- * @throws {SettingError} where the file is no log that can be played
+ * Drafts a scenario for the log at path `file`.
+ * @throws {SettingError} if the log cannot be replayed
  */
 export function draftScenario(file: string, log: LogText | string, options: DraftOptions): Draft {
   const fileName = baseName(file);
@@ -65,7 +63,7 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   const settled = settle(content, fileName, options.wishes);
   const { columns, format, rows, otherValues } = settled;
   const { nodes, periodUs } = settled.recordings;
-  // A log of one sensor that names it is one for all nodes, as if it did not.
+  // A single-sensor log is shared by all nodes, even if it names the sensor.
   const node = nodes.length > 1 ? columns.node : undefined;
   const lastUs = nodes.reduce((latest, { timesUs }) => Math.max(latest, timesUs.at(-1)!), 0);
   const isOneColumn = options.readsAll?.(settled.alikeValues) !== true;
@@ -97,7 +95,7 @@ export function draftScenario(file: string, log: LogText | string, options: Draf
   };
 }
 
-/** A unit as scenarios can write it behind a number. */
+/** Normalises a unit; `undefined` if scenarios cannot parse it. */
 function usableUnit(unit: string | undefined): string | undefined {
   if (unit === undefined) return undefined;
   const short = unit.replace(/^deg(?:rees?)?\.?\s?([CF])$/i, (_, letter: string) => `°${letter.toUpperCase()}`);

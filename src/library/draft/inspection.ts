@@ -1,4 +1,4 @@
-/** How a log is understood: the facts, and the words for them. */
+/** Reports how a log is parsed, for `resonance inspect`. */
 import { gapsOf, traceWarnings } from "../../../models/sensor/csv/csv-warnings.ts";
 import { ABSENT_PERIODS } from "../../../models/sensor/csv/log-sensor.ts";
 import { count } from "../../../reports/number.ts";
@@ -10,7 +10,10 @@ import type { LogText } from "../../files/table/sample.ts";
 import { type LogSummary, momentText, summaryOf, summarySentence, timeKind, valueText } from "./log-summary.ts";
 import { type InspectedTexts, inspectedTexts } from "./texts-summary.ts";
 
-/** @throws {SettingError} where the log cannot be read, or leaves open how */
+/**
+ * Summarises a numeric or text log.
+ * @throws {SettingError} if the log is unreadable or ambiguous
+ */
 export function inspectionOf(log: LogText, fileName: string, wishes: Wishes): LogSummary | InspectedTexts {
   const texts = settleTexts(log, fileName, wishes);
   return texts === undefined ? ofReadings(settle(log, fileName, wishes)) : inspectedTexts(texts);
@@ -23,7 +26,7 @@ function ofReadings(settled: Settled): LogSummary {
   return summaryOf(settled, warnings);
 }
 
-/** The line that exposes a misread at a glance, and the parts it follows from. */
+/** Formats the summary line, followed by the columns it is based on. */
 export function inspectedText(log: LogSummary): string {
   const { time, timeForm, zone, unit, node, nodes, otherValues, first, last } = log;
   const kind = timeKind(log);

@@ -1,4 +1,4 @@
-/** What there is in a log, as it was understood: for people in a line, for programs as JSON. */
+/** Summary of a parsed numeric log, as a JSON object and as one line of text. */
 import { count, counted, duration, roundDuration } from "../../../reports/number.ts";
 import { capital } from "../../../reports/protocols/words.ts";
 import { printable } from "../../../reports/text.ts";
@@ -7,7 +7,6 @@ import { shortList } from "../../files/log/time-column.ts";
 import { timestampText } from "../../files/table/timestamp.ts";
 import { extremesOf } from "./suggest.ts";
 
-/** One reading. */
 export interface LogReading {
   /** ISO 8601 in UTC; elapsed time counts from 1970-01-01T00:00:00Z. */
   readonly time: string;
@@ -15,30 +14,29 @@ export interface LogReading {
   readonly node: string | null;
 }
 
-/** The facts of a log. */
 export interface LogSummary {
   readonly file: string;
-  /** Column of the time; "Date + Time" for two. */
+  /** The time column; "Date + Time" for two. */
   readonly time: string;
-  /** How times are written: see the setting `sensor.format.time`. */
+  /** Time format: see the setting `sensor.format.time`. */
   readonly timeForm: string;
   readonly value: string;
   readonly unit: string | null;
   readonly node: string | null;
-  /** Offsets from UTC of local times. */
+  /** UTC offsets of local times. */
   readonly zone: readonly string[] | null;
-  /** The quantity that was read, where one column holds several. */
+  /** The selected metric, if one column holds several. */
   readonly metric: string | null;
-  /** Further columns of readings. */
+  /** Other numeric columns. */
   readonly otherValues: readonly string[];
-  /** Columns that may each be a sensor of its own, where one of them is read. */
+  /** Columns that may be separate sensors, of which only one is read. */
   readonly alikeValues: readonly string[];
-  /** Readings. */
+  /** Number of readings. */
   readonly rows: number;
   readonly nodes: readonly string[];
-  /** Rows without a reading, or that cannot be read. */
+  /** Rows that are empty or unreadable. */
   readonly leftOut: number;
-  /** Of these, rows that say that there is none. */
+  /** Of these, rows explicitly without a value. */
   readonly empty: number;
   /** Median step between readings of a node. */
   readonly periodS: number;
@@ -72,7 +70,6 @@ export function summaryOf(settled: Settled, warnings: readonly string[] = []): L
   };
 }
 
-/** That other columns may be further sensors. */
 function aboutColumns({ alikeValues, columns: { value } }: Settled): readonly string[] {
   if (alikeValues.length < 2) return [];
   return [
@@ -92,7 +89,7 @@ interface Timed {
   readonly reading: LogReading;
 }
 
-/** The first and last reading, by line where times are the same, and the range of values. */
+/** The first and last reading (ties broken by line number) and the value range. */
 function extremes({ rows: { nodeNames }, recordings: { nodes, originUs } }: Settled) {
   let first: Timed | undefined;
   let last: Timed | undefined;
@@ -109,14 +106,14 @@ function extremes({ rows: { nodeNames }, recordings: { nodes, originUs } }: Sett
   return { first: first!, last: last!, ...extremesOf(nodes.map(({ values }) => values)) };
 }
 
-/** ISO 8601 with as many decimals as there are. */
+/** Formats a time as ISO 8601, with decimals as needed. */
 export function instantText(us: number): string {
   const fraction = us - Math.floor(us / 1e6) * 1e6;
   const digits = fraction % 1000 === 0 ? String(fraction / 1000).padStart(3, "0") : String(fraction).padStart(6, "0");
   return fraction === 0 ? timestampText(us) : timestampText(us).replace("Z", `.${digits}Z`);
 }
 
-/** What times tell: an instant, a time of day of some day, or how long after the beginning. */
+/** Meaning of a log's timestamps: absolute time, time of day, or time since the start. */
 export type TimeKind = "instant" | "clock" | "elapsed" | "elapsed-clock";
 
 export function timeKind({ timeForm, last }: Pick<LogSummary, "timeForm" | "last">): TimeKind {
@@ -125,7 +122,7 @@ export function timeKind({ timeForm, last }: Pick<LogSummary, "timeForm" | "last
   return timeForm.startsWith("elapsed") || (timeForm === "any" && last.time < "1975") ? "elapsed" : "instant";
 }
 
-/** A moment as people read it. */
+/** Formats an ISO 8601 time for display. */
 export function momentText(time: string, kind: TimeKind): string {
   if (kind === "instant") return time.replace("T", " ");
   const seconds = Date.parse(time) / 1000;
@@ -133,13 +130,13 @@ export function momentText(time: string, kind: TimeKind): string {
   return kind === "elapsed" ? `${seconds} s` : `${time.slice(11, -1)} on day ${Math.floor(seconds / 86_400) + 1}`;
 }
 
-/** The column of the reading; of many that are nodes' own, the first ones. */
+/** Names the value column; abbreviates a long list of per-node columns. */
 export function valueText({ value, node, nodes }: Pick<LogSummary, "value" | "node" | "nodes">): string {
   const names = node === null && nodes.length > 4 ? value.split(" + ") : [value];
   return names.length > 4 ? `${names.slice(0, 3).join(" + ")} and ${count(names.length - 3)} more` : value;
 }
 
-/** One line that exposes a misread at a glance. */
+/** Formats a one-line summary that makes a parsing mistake easy to spot. */
 export function summarySentence(log: LogSummary): string {
   const { file, rows, unit, node, nodes, first, last, min, max, leftOut, empty, spanS, periodS } = log;
   const kind = timeKind(log);
@@ -159,16 +156,16 @@ export function summarySentence(log: LogSummary): string {
   );
 }
 
-/** A node counts as silent without readings in this last share of the log. Own choice. */
+/** A node counts as silent if it has no readings in this final fraction of the log. Our choice. */
 const SILENT_SHARE = 0.1;
 
-/** The times of one node's readings, µs since the log's beginning, rising. */
+/** The times of one node's readings since the start of the log, ascending. */
 export interface NodeTimes {
   readonly name: string;
   readonly timesUs: Float64Array;
 }
 
-/** Which nodes fell silent and for how long, without a full stop; none where all of them go on to the end. */
+/** Returns a note, without full stop, on nodes whose readings end early; empty if there are none. */
 export function silentWords(nodes: readonly NodeTimes[]): readonly string[] {
   const lasts = nodes.map(({ name, timesUs }) => ({ name, lastUs: timesUs.at(-1) ?? 0 }));
   const endUs = lasts.reduce((latest, { lastUs }) => Math.max(latest, lastUs), 0);

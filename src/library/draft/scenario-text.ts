@@ -1,45 +1,40 @@
-/** The text of a scenario for a log, with comments on what was guessed, and from what. */
+/** YAML templates of the scenarios drafted for numeric and text logs. Their comments explain each guessed value. */
 
 import { count, duration } from "../../../reports/number.ts";
 import type { TableFormat } from "../../files/table/format.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import type { Limits, Suggestion } from "./suggest.ts";
 
-/** What a log is like. */
 export interface LogFacts {
   readonly fileName: string;
-  /** From the scenario's folder. */
+  /** Relative to the scenario's folder. */
   readonly path: string;
   readonly columns: { readonly timestamp: string; readonly value: string; readonly node: string | undefined };
-  /** How the table is written. */
   readonly format: TableFormat;
-  /** Further columns of numbers. */
+  /** Other numeric columns. */
   readonly otherValues: readonly string[];
-  /** Those that it tells apart. */
   readonly nodeNames: readonly string[];
-  /** Whether all nodes have the same readings, as the log is of one sensor. */
+  /** The log is of one sensor, so all nodes share its readings. */
   readonly isShared: boolean;
-  /** The nodes of the scenario. */
+  /** Number of nodes in the scenario. */
   readonly nodes: number;
   readonly rows: number;
   readonly spanS: number;
   readonly periodS: number;
 }
 
-/** Samples of all nodes that a first run should hold: half a minute of work on a common machine. */
+/** Total over all nodes: about half a minute of computing on a typical machine. */
 const SAMPLES = 250_000;
 const HOUR_S = 3600;
 const DAY_S = 24 * HOUR_S;
 
-/** What its author says. */
 export interface SaidOfLog {
-  /** Of the readings. */
   readonly unit: string | undefined;
-  /** The rule of alarm, as a scenario has it; `undefined`: examples that the log reaches. */
+  /** The alarm rule in scenario form; `undefined` for example limits that the log reaches. */
   readonly alarm: FreeSettings | undefined;
 }
 
-/** A scenario that can be run. */
+/** Renders the scenario for a numeric log. */
 export function scenarioText(facts: LogFacts, suggestion: Suggestion, { unit, alarm }: SaidOfLog): string {
   const { fileName, rows, spanS, periodS } = facts;
   const value = (one: number) => (unit === undefined ? String(one) : `${one} ${unit}`);
@@ -73,7 +68,10 @@ protocols:
 `;
 }
 
-/** The nodes and what is between them, as real networks are. @param count of the nodes; `undefined`: as many as the log has */
+/**
+ * Renders example settings for nodes, radio, channel and battery.
+ * @param count number of nodes; `undefined` for as many as in the log
+ */
 export function plantLines(count: number | undefined): string {
   return `nodes:
 ${
@@ -91,7 +89,7 @@ channel: { pathLoss: { kind: log-distance, exponent: 3.0, shadowing: 4 dB } }
 battery: { kind: linear, capacity: 2000 mAh }`;
 }
 
-/** A run of the whole log, unless that takes long. */
+/** Runs the whole log unless that would take too long. */
 function durationLine({ nodes, rows, isShared, spanS, periodS }: LogFacts): string {
   const samples = isShared ? rows * nodes : rows;
   if (samples <= SAMPLES) {
@@ -111,7 +109,7 @@ function nodesComment({ columns: { node }, isShared, nodes }: LogFacts): string 
 const TOLERANCE =
   "Smaller differences than the tolerance count as none: it is one and a half usual steps between readings.";
 
-/** What matters to the audience where its alarm is known. */
+/** The `audience` section for a user-supplied alarm. */
 function givenAudienceLines(
   { nodeNames, periodS }: LogFacts,
   { perNode, tolerance }: Suggestion,
@@ -132,7 +130,7 @@ function givenAudienceLines(
   ].join("\n");
 }
 
-/** Settings on one line. */
+/** Formats a value as one-line YAML. */
 function flowText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowText).join(", ")}]`;
   if (typeof value !== "object" || value === null) return String(value);
@@ -141,7 +139,10 @@ function flowText(value: unknown): string {
     .join(", ")} }`;
 }
 
-/** What matters to the audience, with the reasons. @param value writes a reading with its unit */
+/**
+ * The `audience` section with example alarms.
+ * @param value formats a reading with its unit
+ */
 function audienceLines(
   { nodeNames, periodS }: LogFacts,
   { common, perNode, tolerance }: Suggestion,
@@ -191,7 +192,7 @@ function sensorLines({ path, columns: { timestamp, value, node }, format, otherV
   return lines.join("\n");
 }
 
-/** How the table is written, without what is so by default. */
+/** Formats the `format` setting, omitting defaults. */
 export function formatText(format: TableFormat): string {
   const { grouped, order, ...others } = format;
   const said = { ...others, ...(grouped && { grouped }), ...(order === "newest-first" && { order }) };
@@ -200,18 +201,18 @@ export function formatText(format: TableFormat): string {
   return `{ ${entries.map(([name, value]) => `${name}: ${text(value)}`).join(", ")} }`;
 }
 
-/** A time as scenarios write it. */
+/** Formats a period in scenario syntax. */
 export function secondsText(periodS: number): string {
   return Number.isInteger(periodS) && periodS % 60 === 0 ? `${periodS / 60} min` : `${periodS} s`;
 }
 
-/** A text as YAML: as it is where that is safe, else in quotes. */
+/** Formats a YAML string, quoted only if necessary. */
 export function yamlText(text: string): string {
   const isPlain = /^[A-Za-z][\w./-]*$/.test(text) && !/^(true|false|null|yes|no|on|off|y|n)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);
 }
 
-/** Text on one line. */
+/** Replaces control characters and lone surrogates. */
 export function printable(text: string): string {
   return text.replace(/\p{Cc}/gu, " ").toWellFormed();
 }

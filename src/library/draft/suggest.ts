@@ -1,58 +1,60 @@
-/** What a scenario for a log might say: limits that come from each node's own readings. */
+/** Suggests tolerance, alarm limits and encoder range from a log's readings. */
 
-/** Readings of one node that are sorted, at most: a quantile of 99 % is then known to 0.05 percentage points. Own choice. */
+/** Per node; enough to estimate the 99 % quantile to 0.05 percentage points. Our choice. */
 const SORTED_MAX = 50_000;
 /**
- * An alarm is above so many of the readings: the highest share at which the log has enough events that stand out of its noise,
- * so that a run says something about missed alarms. An event stands out if whoever is told of changes above the tolerance
- * only learns of it. The limit may be lower by some share of the readings, to be a round number. Own choices.
+ * The alarm limit is the highest of these quantiles with enough events above the noise to measure missed alarms. An event is above the
+ * noise if a deadband at the tolerance reports it. The limit may be lowered by the fraction `ROUNDING` of the readings to get a round
+ * number. Our choices.
  */
 const SHARES = [0.995, 0.99, 0.98, 0.95, 0.9, 0.8, 0.7];
 const ENOUGH_EVENTS = 5;
 const MOSTLY = 0.9;
 const ROUNDING = 0.01;
-/** What lies between is usual; nodes that have no such reading in common need alarms of their own. */
+/** Nodes whose typical ranges do not overlap get separate alarms. */
 const USUAL = [0.05, 0.95] as const;
 /**
- * A difference is worth telling from one and a half usual steps between readings on. So a thermometer at rest, which goes up
- * and down by its last digit, is silent. And from this share of what is usual on, for sensors that show every tremble.
+ * The tolerance is 1.5 median steps between readings, which suppresses jitter in the last digit. For high-resolution sensors it is at least
+ * `MIN_TOLERANCE_SHARE` of the typical range.
  */
 const STEPS = 1.5;
 const LEAST_SHARE = 0.01;
-/** To spare on either side of all readings for the encoder, in shares of their span. */
+/** Encoder margin on either side, as a fraction of the readings' span. */
 const RANGE_SPARE = 0.1;
-/** Levels that the encoder tells apart, unless it has more dimensions. */
 const DIMENSIONS = 384;
 const levelsOf = (dimensions: number) => dimensions / 2;
 
-/** Limits of one node, or of all, in the file's own unit. */
+/** Limits for one node or for all, in the log's unit. */
 export interface Limits {
   readonly tolerance: number;
   /** Readings above it are alarms. */
   readonly above: number;
-  /** The share of the readings that are not. */
+  /** Fraction of readings that are not alarms. */
   readonly share: number;
-  /** How often the log goes above it; 0 where its readings never differ by more than noise. */
+  /** Upward crossings of the limit; 0 if the readings vary only by noise. */
   readonly events: number;
-  /** Of these, those that stand out of the noise. */
+  /** Crossings that a deadband at the tolerance reports. */
   readonly heard: number;
 }
 
 export interface Suggestion {
-  /** Those of all nodes. Of nodes with limits of their own, the finest tolerance, and no alarm. */
+  /** Limits shared by all nodes. With `perNode` this is `undefined`, and `tolerance` is the smallest. */
   readonly common: Limits | undefined;
   readonly tolerance: number;
-  /** By node, where one alarm would not do for all. */
+  /** Set if one alarm does not suit all nodes. */
   readonly perNode: readonly Limits[] | undefined;
-  /** The encoder's. */
+  /** The encoder's range. */
   readonly range: readonly [number, number];
-  /** With which the encoder tells the tolerance apart; `undefined`: with as many as by default. */
+  /** Encoder dimensions needed to resolve the tolerance; `undefined` if the default suffices. */
   readonly dimensions: number | undefined;
-  /** The tolerance as a share of the range: what the semantic filter calls its threshold. */
+  /** The semantic filter's threshold: the tolerance as a fraction of the range. */
   readonly threshold: number;
 }
 
-/** Suggests settings. @param recordings each node's values in the order of time */
+/**
+ * Suggests settings.
+ * @param recordings each node's values in time order
+ */
 export function suggest(recordings: readonly Float64Array[]): Suggestion {
   const sorted = recordings.map((values) => sortedPart(values));
   const lows = sorted.map((values) => quantile(values, USUAL[0]));
@@ -72,17 +74,17 @@ export function suggest(recordings: readonly Float64Array[]): Suggestion {
   };
 }
 
-/** @param sorted readings of all of them */
+/** @param sorted the readings of all recordings */
 function limitsOf(recordings: readonly Float64Array[], sorted: Float64Array): Limits {
   const usual = quantile(sorted, USUAL[1]) - quantile(sorted, USUAL[0]);
   const steps = merged(recordings.map(stepsIn));
   const step = steps.length === 0 ? 0 : quantile(steps, 0.5);
   const highest = sorted[sorted.length - 1]!;
   const moves = Math.max(STEPS * step, LEAST_SHARE * usual);
-  // A sensor that says one value only, but for the rounding of binary fractions: as much as its last digits may move.
+  // Constant except for floating-point error: derive the tolerance from the magnitude.
   const isStill = moves <= Math.max(Math.abs(highest), 1) * 1e-12;
   const tolerance = Number((isStill ? Math.max(Math.abs(highest) * LEAST_SHARE, 1e-6) : moves).toPrecision(2));
-  // Never by more than noise: no alarm in there means anything.
+  // Only noise: no limit within the range is meaningful.
   if (highest - sorted[0]! <= 2 * tolerance) {
     return { tolerance, above: rounded(highest + tolerance), share: 1, events: 0, heard: 0 };
   }
@@ -102,12 +104,12 @@ type Tried = Pick<Limits, "above" | "events" | "heard">;
 
 function clearest(tried: readonly Tried[]): Tried {
   const clear = tried.filter(({ events, heard }) => heard > 0 && heard >= MOSTLY * events);
-  const candidates = clear.length > 0 ? clear : tried; // a log may be noisy all over
+  const candidates = clear.length > 0 ? clear : tried; // the whole log may be noisy
   const most = candidates.reduce((a, b) => (b.heard > a.heard ? b : a));
   return candidates.find(({ heard }) => heard >= ENOUGH_EVENTS) ?? most;
 }
 
-/** The shortest number that this share of the readings, or a little less, does not exceed. */
+/** The shortest decimal at or slightly below the given quantile. */
 function roundLimit(sorted: Float64Array, share: number): number {
   const high = quantile(sorted, share);
   const before = sorted.findLast((value) => value < high) ?? high;
@@ -119,7 +121,7 @@ function roundLimit(sorted: Float64Array, share: number): number {
   return low;
 }
 
-/** How often values go above a limit, and how often they enter it for whoever is told of changes above the tolerance only. */
+/** Counts upward crossings of a limit, and those that a deadband at the tolerance reports. */
 function eventsAbove(values: Float64Array, limit: number, tolerance: number) {
   let [events, heard] = [0, 0];
   let told = Number.NaN;
@@ -140,7 +142,7 @@ function eventsAbove(values: Float64Array, limit: number, tolerance: number) {
   return { events, heard };
 }
 
-/** By how much readings differ from the one before, where they do; sorted. */
+/** Non-zero absolute differences between consecutive readings. */
 function stepsIn(values: Float64Array): Float64Array {
   const stride = strideOf(values);
   const steps: number[] = [];
@@ -182,18 +184,16 @@ function quantile(sorted: Float64Array, share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))]!;
 }
 
-/** Without the digits that binary fractions add. */
 function rounded(value: number): number {
   return Number(value.toPrecision(12)) + 0;
 }
 
-/** The lowest and the highest reading. */
 export interface Extremes {
   readonly min: number;
   readonly max: number;
 }
 
-/** Of all readings together. */
+/** Returns the minimum and maximum over all recordings. */
 export function extremesOf(recordings: readonly Float64Array[]): Extremes {
   let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (const values of recordings) {

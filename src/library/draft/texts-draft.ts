@@ -1,17 +1,16 @@
-/** The text of a scenario for a log of texts, with comments on what was guessed. */
 import { count, duration } from "../../../reports/number.ts";
 import type { SettledTexts } from "../../files/log/settle-texts.ts";
 import { formatText, plantLines, printable, secondsText, yamlText } from "./scenario-text.ts";
 import { askedOf, inspectedTexts, messageSentence } from "./texts-summary.ts";
 
-/** Nodes that share a log which tells none apart. */
+/** Number of nodes that replay a log without a node column. */
 export const SHARED_BY = 8;
-/** Of letters: the largest that missed no fault but one in the shipped scenario of forty machines. */
+/** The largest threshold that missed only one fault in the shipped scenario of forty machines. */
 const THRESHOLD = 0.7;
 
 /**
- * The text of the scenario, and sentences on how the log was understood.
- * @param path of the log, from the scenario's folder
+ * Renders the scenario for a text log, with notes on how the log was parsed.
+ * @param path the log's path relative to the scenario's folder
  */
 export function draftOfTexts(settled: SettledTexts, path: string) {
   const { fileName, columns, format, rows, recordings, notes, priority, eventValues } = settled;

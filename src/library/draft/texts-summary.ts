@@ -1,29 +1,28 @@
-/** How a log of texts is understood, in words. */
+/** Summary of a parsed text log, as a JSON object and as text. */
 import { count } from "../../../reports/number.ts";
 import { quotedText } from "../../../sim/base/texts.ts";
 import type { Priority } from "../../files/log/event-choice.ts";
 import type { SettledTexts } from "../../files/log/settle-texts.ts";
 import { isGrade } from "../../files/recording/event-column.ts";
 
-/** What such a log holds. */
 export interface MessageFacts {
   readonly file: string;
   readonly rows: number;
   readonly nodes: number;
-  /** Different texts; `null` for quantities. */
+  /** Number of distinct texts; `null` for numeric logs. */
   readonly texts: number | null;
-  /** Rows that are about something that matters; `null` where nobody said. */
+  /** Rows marked as events; `null` without an event column. */
   readonly aboutEvents: number | null;
-  /** The first row, in words. */
+  /** The first row as text. */
   readonly first: string;
 }
 
-/** The same of a log that `inspect` was given, with the columns that it was found in. */
+/** The summary plus the columns used, for `resonance inspect`. */
 export interface InspectedTexts extends MessageFacts {
   readonly columns: SettledTexts["columns"];
-  /** Values of the event's column that count, where somebody listed them; `null`: nobody did. */
+  /** Values of the event column that count as events; `null` if not given. */
   readonly eventValues: readonly string[] | null;
-  /** A column that may mark events, where nobody has said which of its values do. */
+  /** A column that may mark events, if no event values were given. */
   readonly priority: Priority | null;
 }
 
@@ -36,7 +35,7 @@ export function inspectedTexts(settled: SettledTexts): InspectedTexts {
   };
 }
 
-/** The sentence, and the columns that it follows from. */
+/** Formats the summary line, followed by the columns it is based on. */
 export function textsText(facts: InspectedTexts): string {
   const { timestamp, text, node, event } = facts.columns;
   const { eventValues, priority } = facts;
@@ -55,7 +54,7 @@ function withoutEvents(priority: InspectedTexts["priority"]): string {
   return "no column, such as event, holds the topic of a text, so missed events are not known";
 }
 
-/** Asks which values of a priority count, with an example. */
+/** Asks which values of a priority column are events, with an example. */
 export function askedOf({ column, values }: Priority): string {
   const named = values.map((value) => quotedText(value));
   const listed = `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
@@ -63,7 +62,7 @@ export function askedOf({ column, values }: Priority): string {
   return `${quotedText(column)} says ${listed}: which of these must not be missed? Specify it with --event ${example}; until then missed events are not known`;
 }
 
-/** The facts as a sentence. */
+/** Formats the summary as one sentence. */
 export function messageSentence({ file, rows, nodes, texts, aboutEvents, first }: MessageFacts): string {
   const who = nodes === 1 ? "" : ` of ${count(nodes)} nodes`;
   const what = texts === null ? `rows${who}` : `messages${who} in ${count(texts)} different texts`;

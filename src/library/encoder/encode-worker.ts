@@ -1,11 +1,11 @@
-/** The thread that encodes texts while another one waits for it. */
+/** Worker thread that encodes texts while the calling thread blocks. */
 import { type EncodedText, EncoderError } from "../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../models/encoder/text/backend.ts";
 import { answerWaiting } from "../waited-thread.ts";
 import { openEncoder } from "./open-encoder.ts";
 
 export interface EncodeJob {
-  /** As {@link openEncoder} takes it. */
+  /** Passed to {@link openEncoder}. */
   readonly encoder: string;
   readonly backend: Backend;
   readonly texts: readonly string[];

@@ -1,8 +1,6 @@
 /**
- * Vectors of texts for a run, which cannot wait: networks are loaded by promises, and worlds are built without any.
- *
- * A thread of its own does what has to be waited for, while this one sleeps. Vectors are kept on the disk, so that this takes long
- * only once.
+ * Synchronous text encoding. Neural networks load asynchronously but a World is built synchronously, so a worker thread encodes while this
+ * thread blocks. Vectors are cached on disk, so only the first call is slow.
  */
 import { createHash } from "node:crypto";
 import { type EncodedText, UnusableEncoderError } from "../../../models/encoder/encoder-model.ts";
@@ -15,13 +13,13 @@ const PROGRAM = isSource
   ? () => bundledOrSource("src/library/encoder/encode-worker.ts")
   : () => new URL("./encode-worker.js", import.meta.url);
 
-/** A sweep encodes the same texts for thousands of worlds. */
+/** A sweep encodes the same texts for thousands of runs. */
 const kept = new Map<string, readonly EncodedText[]>();
 const KEPT_MAX = 8;
 
 /**
- * The vectors of texts.
- * @param version of the network, where it is a file: its hash
+ * Encodes texts, blocking until done.
+ * @param version the hash of the network, if it is a file
  * @throws EncoderError
  */
 export function encodedTexts(job: EncodeJob, version = ""): readonly EncodedText[] {
@@ -36,7 +34,7 @@ export function encodedTexts(job: EncodeJob, version = ""): readonly EncodedText
   return encoded;
 }
 
-/** @throws EncoderError as the thread found it */
+/** @throws EncoderError rethrown from the worker */
 function inThread(job: EncodeJob): readonly EncodedText[] {
   const answer = waitedFor<EncodeJob, EncodeAnswer>(PROGRAM(), job);
   if (answer.kind === "encoded") return answer.texts;

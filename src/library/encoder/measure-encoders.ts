@@ -1,4 +1,4 @@
-/** Measures whether encoders notice what people notice, by pairs of texts with scores. */
+/** Benchmarks text encoders against pairs of texts with similarity scores. */
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
 import { alignSpaces, type Space } from "../../experiment/meaning/alignment.ts";
 import { bytesOf, distanceOf, FORMS, type Form, formed } from "../../experiment/meaning/forms.ts";
@@ -17,15 +17,15 @@ export interface Question {
   readonly pairs: readonly Pair[];
   readonly source: string;
   readonly labelledBy: EncodersResult["pairs"]["labelledBy"];
-  /** The share of changes that may be missed. */
+  /** Acceptable miss rate for changes of meaning. */
   readonly mayMiss: number;
-  /** Whether it is asked what an observer reads of disguised vectors. */
+  /** Also measure what an eavesdropper learns from disguised vectors. */
   readonly isObserved?: boolean;
 }
 
 /**
- * Encodes all texts with every encoder, and compares them in every form.
- * @throws EncoderError where an encoder cannot be used
+ * Encodes all texts with every encoder and evaluates every vector packing.
+ * @throws EncoderError if an encoder cannot be used
  */
 export async function measureEncoders(
   encoders: readonly MeaningEncoder[],
@@ -58,7 +58,7 @@ export async function measureEncoders(
   };
 }
 
-/** An encoder's vectors of these texts. */
+/** Encodes texts into a map from text to vector. */
 export async function spaceOf(encoder: MeaningEncoder, texts: readonly string[]): Promise<Space> {
   const vectors = await encoder.vectorsOf(texts);
   // Tables, charts and CSV files show the name, so it includes a back end that is not the default.
@@ -93,7 +93,7 @@ function resultOf({ name, dimensions, vectors }: Space, form: Form, measured: Me
   };
 }
 
-/** Each encoder with all that come after it. */
+/** Aligns every pair of encoders. */
 function alignmentsOf(spaces: readonly Space[], pairs: readonly Pair[]): readonly AlignmentResult[] {
   return spaces.flatMap((from, i) => spaces.slice(i + 1).flatMap((to) => alignSpaces(from, to, pairs) ?? []));
 }

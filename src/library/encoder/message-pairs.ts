@@ -1,9 +1,8 @@
 /**
- * Pairs of machine messages, each with a score for how alike their meanings are. A language model wrote and labelled them, so they
- * tell what encoders do with such messages, not what people notice.
- *
- * Scores follow the scale of the STS Benchmark (D. Cer et al., SemEval-2017 Task 1): 5 the same meaning, 4 unimportant details differ,
- * 3 important ones do, 2 some details are shared, 1 the topic is, 0 nothing.
+ * Pairs of machine messages with semantic similarity scores. A language model wrote and labelled them, so they show encoder behaviour, not
+ * human judgement.
+ * Scale of the STS Benchmark (D. Cer et al., SemEval-2017 Task 1): 5 same meaning, 4 unimportant details differ, 3 important details
+ * differ, 2 some details shared, 1 same topic, 0 unrelated.
  */
 import type { Pair } from "../../experiment/meaning/pair.ts";
 

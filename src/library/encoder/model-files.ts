@@ -1,4 +1,4 @@
-/** The files of a network in TensorFlow.js' format: a model.json, and the weights that it names beside it. */
+/** A neural network in TensorFlow.js format: model.json and the weight files it lists. */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -7,10 +7,10 @@ import { type Cut, cutIntoPieces, cutIntoWords } from "../../../models/encoder/t
 import { systemReason } from "../system-reason.ts";
 
 export interface ModelFiles {
-  /** As TensorFlow.js takes them. */
+  /** Input for `loadGraphModel`. */
   readonly artifacts: object;
   readonly cut: Cut;
-  /** Of all bytes that a vector depends on, hexadecimal. */
+  /** Hex hash of all bytes that affect the vectors. */
   readonly hash: string;
 }
 
@@ -32,8 +32,8 @@ const BYTES: { readonly [type: string]: number } = { float32: 4, int32: 4, bool:
 
 /**
  * Reads a network and its vocabulary.
- * @param file its model.json
- * @throws EncoderError for files that are missing, broken or of another kind
+ * @param file path of model.json
+ * @throws EncoderError for missing, corrupt or unsupported files
  */
 export function readModel(file: string): ModelFiles {
   const hash = createHash("sha256");
@@ -58,9 +58,8 @@ export function readModel(file: string): ModelFiles {
 }
 
 /**
- * The hash of a network with all of its parts, so that other weights are another network.
- * @param text what is in the file
- * @returns `undefined` where it is no network, or a broken one
+ * Hashes a network including its weights; `undefined` if the file is not a valid network.
+ * @param text the file's content
  */
 export function networkHash(file: string, text: string): string | undefined {
   if (!file.endsWith(".json") || !text.includes('"weightsManifest"')) return undefined;
@@ -119,7 +118,7 @@ function requireWeights(weights: Buffer, specs: readonly WeightSpec[], file: str
     const size = BYTES[quantization?.dtype ?? dtype];
     return sum + shape.reduce((product, one) => product * one, 1) * (size ?? Number.NaN);
   }, 0);
-  if (Number.isNaN(bytes) || bytes === weights.length) return; // texts as weights have no fixed size
+  if (Number.isNaN(bytes) || bytes === weights.length) return; // string weights have no fixed size
   throw new EncoderError(
     `The weights of ${file} have ${weights.length} bytes, not the ${bytes} that it asks for.`,
     [],
@@ -130,7 +129,7 @@ function requireWeights(weights: Buffer, specs: readonly WeightSpec[], file: str
 function cutBy(vocabulary: unknown, path: string): Cut {
   if (Array.isArray(vocabulary) && vocabulary.length > 1) {
     if (vocabulary.every((word) => typeof word === "string")) return cutIntoWords(vocabulary);
-    // The published vocabulary leaves out some probabilities, which its own program takes for 0.
+    // The published vocabulary omits some probabilities; its reference code treats them as 0.
     if (vocabulary.every(isScored)) return cutIntoPieces(vocabulary.map(([piece, score]) => [piece, score ?? 0]));
   }
   throw new EncoderError(

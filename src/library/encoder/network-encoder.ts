@@ -1,4 +1,4 @@
-/** A network as an encoder of texts: it is loaded when a text comes whose vector is not known yet. */
+/** A text encoder backed by a neural network, which is loaded on the first cache miss. */
 import type { EncodedText } from "../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../models/encoder/text/backend.ts";
 import type { MeaningEncoder } from "../../../models/encoder/text/text-encoder.ts";
@@ -12,7 +12,7 @@ export interface NetworkSource {
   readonly dimensions: number;
   readonly backend: Backend;
   readonly open: () => Promise<Network>;
-  /** What its matrices take in memory; left out: not known, and never loaded. */
+  /** Memory for the weight matrices. If omitted, loading them is not modelled. */
   readonly modelBytes?: number;
 }
 
@@ -27,7 +27,7 @@ export class NetworkEncoder implements MeaningEncoder {
 
   readonly #onEncode: ((texts: number) => void) | undefined;
 
-  /** @param onEncode told how many texts are about to be encoded, since their vectors are not kept yet */
+  /** @param onEncode called with the number of uncached texts before they are encoded */
   constructor(source: NetworkSource, cache: VectorCache, onEncode?: (texts: number) => void) {
     this.#onEncode = onEncode;
     this.name = source.name;
@@ -37,10 +37,10 @@ export class NetworkEncoder implements MeaningEncoder {
     this.#cache = cache;
   }
 
-  /** @throws EncoderError where the network cannot be loaded */
+  /** @throws EncoderError if the network cannot be loaded */
   async vectorsOf(texts: readonly string[]): Promise<readonly Float32Array[]> {
     if (this.#missing(texts).length > 0) {
-      // Who waited for another process mostly finds that it has encoded the same texts.
+      // The previous lock holder has often encoded the same texts.
       await this.#cache.inTurn(async () => {
         const missing = this.#missing(texts);
         if (missing.length > 0) await this.#encode(missing);
@@ -49,14 +49,14 @@ export class NetworkEncoder implements MeaningEncoder {
     return texts.map((text) => this.#known.get(text)!.vector);
   }
 
-  /** Texts whose vectors are not kept either, each once. */
+  /** Loads cached vectors and returns the distinct texts that remain. */
   #missing(texts: readonly string[]): readonly string[] {
     const asked = [...new Set(texts)].filter((text) => !this.#known.has(text));
     for (const [text, encoded] of this.#cache.recall(asked)) this.#known.set(text, encoded);
     return asked.filter((text) => !this.#known.has(text));
   }
 
-  /** @throws RangeError for a text whose vector was never asked for */
+  /** @throws RangeError if the text has not been encoded */
   workOf(text: string): Work {
     const encoded = this.#known.get(text);
     if (encoded === undefined)
@@ -75,7 +75,7 @@ export class NetworkEncoder implements MeaningEncoder {
     });
     const made = new Map(texts.map((text, at) => [text, encoded[at]!]));
     for (const [text, one] of made) this.#known.set(text, one);
-    // Where the folder cannot be written, texts are encoded again next time: slower, and nothing else.
+    // A write failure is ignored: the texts are simply encoded again next time.
     await this.#cache.keep(made);
   }
 }

@@ -1,22 +1,22 @@
-/** What a network's run costs a node, counted from the computations that it consisted of. */
+/** Cost of one neural network inference, counted from its profiled kernels. */
 import type { Work } from "../../../sim/host.ts";
 import type { KernelRun } from "./tensorflow.ts";
 
 const BYTES_A_NUMBER = 4;
 
-/** New names for the same numbers. */
+/** Kernels that only change metadata. */
 const FREE = new Set(["Reshape", "ExpandDims", "Squeeze", "Identity", "Shape"]);
-/** Numbers copied to another place: each is read and written. */
+/** Kernels that read and write each output element once. */
 const COPYING = new Set([
   ...["Cast", "Concat", "GatherNd", "GatherV2", "Pack", "PadV2", "Range", "ScatterNd", "Slice", "SparseToDense"],
   ...["SplitV", "StridedSlice", "Tile", "Transpose", "Unpack"],
 ]);
-/** Largest value, differences, exponentials, their sum, quotients. */
+/** Per element: maximum, subtraction, exponential, sum, division. */
 const OPERATIONS_OF_SOFTMAX = 5;
 
 /**
- * Operations and bytes of all computations. A multiply-accumulate is two operations; a function such as a tangent is one, though
- * processors take longer for it. Every input is read from memory and every output written.
+ * Sums operations and memory traffic over all kernels. A multiply-accumulate counts as two operations; a function such as tan counts as
+ * one, although it takes longer. Every input is read from memory and every output written.
  */
 export function workOfNetwork(kernels: readonly KernelRun[]): Work {
   let [operations, bytes] = [0, 0];
@@ -33,12 +33,12 @@ export function workOfNetwork(kernels: readonly KernelRun[]): Work {
   return { operations, bytes, forAccelerator: true };
 }
 
-/** @param largest numbers of the largest input or output */
+/** @param largest element count of the largest input or output */
 function operationsOf({ name, inputShapes }: KernelRun, output: number, largest: number): number {
   if (name === "Softmax") return OPERATIONS_OF_SOFTMAX * largest;
   const [first = [], second = []] = inputShapes.map((shape) => shape ?? []);
   if (name.endsWith("MatMul")) {
-    // Either matrix may be transposed; what both share is the square root of this.
+    // Derives the inner dimension from the sizes, since either matrix may be transposed.
     const shared = Math.sqrt((sizeOf(first) * sizeOf(second)) / (output * sizeOf(second.slice(0, -2))));
     return 2 * output * shared;
   }

@@ -1,4 +1,4 @@
-/** Encodes texts by a network. */
+/** Runs a TensorFlow.js text embedding network. */
 import { type EncodedText, EncoderError } from "../../../models/encoder/encoder-model.ts";
 import type { Backend } from "../../../models/encoder/text/backend.ts";
 import type { Cut } from "../../../models/encoder/text/word-pieces.ts";
@@ -7,12 +7,12 @@ import type { ModelFiles } from "./model-files.ts";
 import { workOfNetwork } from "./network-work.ts";
 import { type GraphModel, onBackend, type Port, type Tensor, type TensorFlow } from "./tensorflow.ts";
 
-/** So many pieces of a text are read; the rest is left out. Own choice: attention takes time by the square of the length. */
+/** Longer texts are truncated. Our choice: attention time grows quadratically with length. */
 const MOST_PIECES = 512;
-/** Pieces computed together: more would take more memory, and be no faster. Own choice. */
+/** Larger batches take more memory and are no faster. Our choice. */
 const PIECES_AT_ONCE = 2048;
 
-/** A network that gives one vector for each text. */
+/** A neural network that maps each text to one vector. */
 export class Network {
   readonly dimensions: number;
   readonly #tf: TensorFlow;
@@ -30,8 +30,8 @@ export class Network {
   }
 
   /**
-   * @param file what errors call it
-   * @throws EncoderError where it cannot run, does not read pieces of texts, or gives something else than a vector a text
+   * @param file name for error messages
+   * @throws EncoderError if the network cannot run, does not take tokens, or does not return one vector per text
    */
   static async open(backend: Backend, files: ModelFiles, file: string): Promise<Network> {
     const network = await onBackend(backend, (tf) => Network.#load(tf, files, file));
@@ -55,7 +55,7 @@ export class Network {
     return new Network(tf, compute, cut, dimensions!);
   }
 
-  /** Texts of equal length are computed together, which changes no bit in WebAssembly; a text without letters is a zero vector. */
+  /** Batches texts of equal length, which is bit-exact in WebAssembly. A text without letters gives a zero vector. */
   async encode(texts: readonly string[]): Promise<readonly EncodedText[]> {
     const pieces = texts.map((text) => this.#cut(text).slice(0, MOST_PIECES));
     const encoded: EncodedText[] = new Array(texts.length);
@@ -86,7 +86,7 @@ export class Network {
     }
   }
 
-  /** What one text of this length takes. */
+  /** Profiles the work for one text of this length. */
   async #count(pieces: readonly number[]): Promise<Work> {
     const { result, kernels } = await this.#tf.profile(() => this.#compute([pieces]));
     result.dispose();
@@ -98,23 +98,23 @@ export class Network {
   }
 }
 
-/** Names of the inputs of a sparse matrix: the place of each piece (text, position), and its number. */
+/** Inputs of a sparse matrix: each token's (text, position) and its id. */
 const SPARSE = ["indices", "values"] as const;
 
 function isSparse(inputs: readonly Port[]): boolean {
   return inputs.length === 2 && SPARSE.every((name) => inputs.some((input) => input.name === name));
 }
 
-/** The network's output for texts of equal length, in pieces. */
+/** Runs the network on tokenised texts of equal length. */
 type Computation = (texts: readonly (readonly number[])[]) => Promise<Tensor>;
 
-/** How the network is run, found by running it for one piece. */
+/** Finds the execution method that works, by running one token. */
 async function firstRun(tf: TensorFlow, model: GraphModel): Promise<{ compute: Computation; output: Tensor }> {
   const [known, unknown] = (["execute", "executeAsync"] as const).map((method) => computation(tf, model, method));
   try {
     return { compute: known!, output: await known!([[1]]) };
   } catch (error) {
-    // So it says where sizes are known only as it runs.
+    // Graphs with dynamic shapes fail with an error that names executeAsync.
     if (!/executeAsync/.test((error as Error).message)) throw error;
     return { compute: unknown!, output: await unknown!([[1]]) };
   }
@@ -141,7 +141,7 @@ function sparse(tf: TensorFlow, texts: readonly (readonly number[])[]) {
   };
 }
 
-/** One row a text; where rows have a fixed length, texts are cut or filled up with 0. */
+/** One row per text; truncated or zero-padded if rows have a fixed length. */
 function dense(tf: TensorFlow, { name, shape, dtype }: Port, texts: readonly (readonly number[])[]) {
   const fixed = shape?.[1] ?? -1;
   const length = fixed > 0 ? fixed : texts[0]!.length;

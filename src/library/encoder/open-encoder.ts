@@ -1,4 +1,4 @@
-/** Opens the encoders of texts that a scenario or a command can name. */
+/** Opens text encoders by name. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
@@ -13,27 +13,26 @@ import { NetworkEncoder, type NetworkSource } from "./network-encoder.ts";
 import { INSTALL, missing, SENTENCES, VERSION } from "./tensorflow.ts";
 import { cacheFolder, VectorCache } from "./vector-cache.ts";
 
-/** The encoders that need no file of one's own. */
+/** The built-in encoders. */
 export const ENCODER_NAMES = ["letter-grams", "use-lite"] as const;
 
-/** Dimensions of a projection; codewords have as many at most. */
+/** Also the maximum for codewords. */
 const PROJECTED_MAX = 65_536;
 
 export interface OpenOptions {
   /** The back end of a neural encoder. Default: `wasm`. */
   readonly backend?: Backend | undefined;
-  /** The folder where vectors are kept. Default: {@link cacheFolder}. */
+  /** The vector cache folder. Default: {@link cacheFolder}. */
   readonly cache?: string;
-  /** Told how many texts a network is about to encode, since their vectors are not kept yet. */
+  /** Called with the number of uncached texts before a network encodes them. */
   readonly onEncode?: (texts: number) => void;
 }
 
 /**
- * Opens an encoder of texts.
- * @param name `letter-grams`; `use-lite`, the Universal Sentence Encoder lite for English; or the path of a network's model.json.
- *   Behind each may stand a number of dimensions into which its vectors are projected, `use-lite:4096`.
- * @throws EncoderError for any other name, and for a network that cannot be used. Packages of `use-lite` that are not installed are
- *   noticed when a text comes whose vector is not kept.
+ * Opens a text encoder.
+ * @param name `letter-grams`; `use-lite` (Universal Sentence Encoder lite, English); or the path of a model.json. A suffix projects the
+ * vectors to that many dimensions: `use-lite:4096`.
+ * @throws EncoderError for an unknown name or unusable network. Missing packages of `use-lite` are detected only on the first cache miss.
  */
 export async function openEncoder(name: string, options: OpenOptions = {}): Promise<MeaningEncoder> {
   const [, inner, dimensions] = /^(.+):(\d+)$/.exec(name) ?? [];
@@ -76,7 +75,7 @@ function useLite(backend: Backend): NetworkSource {
     name: "use-lite",
     backend,
     dimensions: 512,
-    /** 4,927,402 weights of four bytes. The table of word pieces is read for a text's own pieces only. */
+    /** 4,927,402 weights of four bytes. Only a text's own rows of the token table are read. */
     modelBytes: 4 * 4_927_402,
     open: () => {
       useLiteNetworks[backend] ??= Network.open(backend, readModel(modelOfPackage()), SENTENCES);

@@ -1,4 +1,4 @@
-/** Reads pairs of texts with scores from a table, as the STS Benchmark and others have them. */
+/** Reads a table of scored text pairs, such as the STS Benchmark. */
 
 import { count } from "../../../reports/number.ts";
 import { isDifferent, isSame, type Pair, SCORE_MAX } from "../../experiment/meaning/pair.ts";
@@ -10,7 +10,7 @@ import { isGap, parseDecimal } from "../../files/table/number.ts";
 import { cellsOf, forEachRecord, type Separator } from "../../files/table/records.ts";
 import { openLog } from "../open-log.ts";
 
-/** Columns by what they may be called, in small letters. */
+/** Accepted column names, in lower case. */
 const NAMES = {
   first: ["sentence1", "sentence_1", "text1", "first", "sentence_a"],
   second: ["sentence2", "sentence_2", "text2", "second", "sentence_b"],
@@ -18,24 +18,24 @@ const NAMES = {
 } as const;
 type Role = keyof typeof NAMES;
 
-/** A sentence encoder needs half an hour for so many. */
+/** A sentence encoder takes half an hour for this many. */
 const MOST_PAIRS = 100_000;
-/** So many of either kind are needed for a share of them to mean anything. Own choice. */
+/** Minimum of both similar and dissimilar pairs for meaningful rates. Our choice. */
 const LEAST_OF_A_KIND = 10;
 const HEAD = 65_536;
 
-/** Lines in which the names of columns are looked for: some programs write a title above them, or which separator follows. */
+/** Lines searched for the header, which may follow a title or a separator declaration. */
 const HEAD_LINES = 20;
 
 export interface PairsFile {
   readonly pairs: readonly Pair[];
-  /** Lines that were left out, since they have no score. */
+  /** Lines skipped for lack of a score. */
   readonly unscored: number;
 }
 
 /**
- * @param path of a table with the columns `sentence1`, `sentence2` and `score` (0 to 5, or 0 to 1 where none is larger)
- * @throws SettingError for a file that cannot be read, or holds something else
+ * Reads a table with the columns `sentence1`, `sentence2` and `score` (0 to 5, or 0 to 1 if no score is larger).
+ * @throws SettingError if the file is unreadable or invalid
  */
 export function readPairs(path: string): PairsFile {
   const fileName = baseName(path);
@@ -65,7 +65,7 @@ interface Columns {
   readonly headLine: number;
 }
 
-/** The first line that names all columns, the separator with which it does, and where they stand. */
+/** Finds the header line, its separator and the column indices. */
 function columnsOf(head: string, fileName: string): Columns {
   const lines = head.split(/\r?\n|\r/, HEAD_LINES);
   for (const [at, line] of lines.entries())
@@ -85,7 +85,7 @@ function columnsOf(head: string, fileName: string): Columns {
   });
 }
 
-/** @returns `undefined` where nobody has judged the pair */
+/** @returns `undefined` if the pair has no score */
 function pairOf(cells: readonly string[], places: Columns["places"], where: string): Pair | undefined {
   const written = cells[places.score] ?? "";
   const [first, second] = [cells[places.first], cells[places.second]];
@@ -106,7 +106,7 @@ function pairOf(cells: readonly string[], places: Columns["places"], where: stri
   return { first, second, score };
 }
 
-/** Scores from 0 to 1 are those of other data sets, or their yes and no. */
+/** Rescales data sets with scores from 0 to 1 or binary labels. */
 function toScale(pair: Pair): Pair {
   return { ...pair, score: pair.score * SCORE_MAX };
 }

@@ -1,8 +1,7 @@
 /**
- * Vectors of texts on the disk, so that a network encodes each text once, whatever process asks.
- *
- * Each encoder has a folder, named by the hash of all that its vectors depend on, with files for texts whose hashes begin alike. The
- * files may be deleted at any time. They are written whole or not at all; one that is damaged counts as absent.
+ * Disk cache of text vectors, shared between processes.
+ * Each encoder has a folder, named by the hash of everything its vectors depend on. Texts are sharded into files by hash prefix. Files are
+ * written atomically and may be deleted at any time; a corrupt file counts as absent.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -14,10 +13,10 @@ import type { EncodedText } from "../../../models/encoder/encoder-model.ts";
 import { unlessFailing } from "../unless-failing.ts";
 import { FileError, writeWhole } from "../whole-file.ts";
 
-/** The variable that names another folder. */
+/** Environment variable that overrides the cache folder. */
 export const CACHE_VARIABLE = "RESONANCE_CACHE";
 
-/** Where vectors are kept: in the system's folder for such files, or where `RESONANCE_CACHE` says. */
+/** Returns `RESONANCE_CACHE`, or else a folder in the system's cache directory. */
 export function cacheFolder({ env, platform }: Pick<NodeJS.Process, "env" | "platform"> = process): string {
   const own = env[CACHE_VARIABLE];
   if (own) return own;
@@ -35,18 +34,18 @@ export class VectorCache {
   readonly #folder: string;
   readonly #dimensions: number;
 
-  /** @param identity the hash of all that vectors depend on */
+  /** @param identity hash of everything the vectors depend on */
   constructor(folder: string, identity: string, dimensions: number) {
     this.#folder = join(folder, "vectors", identity);
     this.#dimensions = dimensions;
   }
 
-  /** Does the work while no other process encodes for this folder. */
+  /** Runs `work` while holding this folder's lock. */
   inTurn<T>(work: () => Promise<T>): Promise<T> {
     return inTurn(join(this.#folder, "encoding"), work);
   }
 
-  /** What is known of these texts. */
+  /** Returns the cached entries for these texts. */
   recall(texts: readonly string[]): ReadonlyMap<string, EncodedText> {
     const known = new Map<string, EncodedText>();
     for (const [name, some] of byFile(texts)) {
@@ -60,8 +59,8 @@ export class VectorCache {
   }
 
   /**
-   * Adds texts to what is known. Of two processes that do so at the same time, one may have to encode its texts again later.
-   * @returns why nothing was kept, where the folder cannot be written
+   * Adds entries. Of two concurrent writers, one may lose its entries.
+   * @returns the error if the folder is not writable
    */
   async keep(encoded: ReadonlyMap<string, EncodedText>): Promise<FileError | undefined> {
     try {
@@ -78,7 +77,7 @@ export class VectorCache {
     }
   }
 
-  /** Records by the hash of their text; none where the file is absent or damaged. */
+  /** Records by text hash; empty if the file is absent or corrupt. */
   #read(name: string): ReadonlyMap<string, Buffer> {
     const size = HASH_BYTES + WORK_BYTES + 4 * this.#dimensions;
     const records = new Map<string, Buffer>();
@@ -109,23 +108,21 @@ export class VectorCache {
   }
 }
 
-/** Texts with their hashes, by the name of the file that holds them: a few hundred texts a file at most, for what people have. */
+/** Groups texts and their hashes by shard file; typically a few hundred texts per file at most. */
 function byFile(texts: readonly string[]): Map<string, { readonly text: string; readonly hash: string }[]> {
   const hashed = texts.map((text) => ({ text, hash: createHash("sha256").update(text, "utf8").digest("hex") }));
   return Map.groupBy(hashed, ({ hash }) => `${hash.slice(0, 2)}.bin`);
 }
 
-// Lets processes and threads do something one after another, by a file that is there while one of them is at it.
 
-/** Between two looks at whether it is one's turn. */
 const LOOK_MS = 50;
-/** How often who is at it says so, and how long after the last time it counts as gone: a killed process leaves its file. */
+/** The holder touches the lock file periodically, so that a killed process's lock expires. */
 const SIGN_MS = 2000;
 const GONE_MS = 30_000;
 
-/** Does the work when nobody else is at it. Where the file cannot be written, at once. */
+/** Runs `work` under a lock file shared between processes and threads, or at once if the file cannot be created. */
 export async function inTurn<T>(file: string, work: () => Promise<T>): Promise<T> {
-  await mkdir(dirname(file), { recursive: true }).catch(() => {}); // where it fails, no file can be written either
+  await mkdir(dirname(file), { recursive: true }).catch(() => {}); // if this fails, so does creating the lock
   while (!(await isTaken(file))) await sleep(LOOK_MS);
   const sign = setInterval(() => void utimes(file, new Date(), new Date()).catch(() => {}), SIGN_MS);
   try {
@@ -136,7 +133,7 @@ export async function inTurn<T>(file: string, work: () => Promise<T>): Promise<T
   }
 }
 
-/** Whether it is one's turn now. */
+/** Returns whether the caller may proceed. */
 async function isTaken(file: string): Promise<boolean> {
   try {
     await (await open(file, "wx")).close();

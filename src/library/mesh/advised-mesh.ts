@@ -1,4 +1,4 @@
-/** A mesh from its owner's files, ready to be asked about. */
+/** Derives the connectivity of a user's mesh from its files and drafts a scenario for it. */
 import { type Hearing, hearingIn } from "../../experiment/build/hearing.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import { buildWorld } from "../../experiment/build/world.ts";
@@ -16,18 +16,18 @@ import { relaysFor } from "./relays.ts";
 
 export interface AskedMesh {
   readonly mesh: KnownMesh;
-  /** From the scenario's folder. */
+  /** Relative to the scenario's folder. */
   readonly paths: MeshPaths;
   readonly title: string;
-  /** Of the scenario: nothing is read or written there. */
+  /** The scenario's path; it is neither read nor written. */
   readonly file: string;
   readonly said: SaidOfMesh;
 }
 
 /**
- * Which links count. `good`: those of the file over which most frames arrive; `all`: all of the file, since over the good ones most nodes
- * are out of reach; `unrated`: all of the file, which says nothing of their quality; `town`, `open`: guessed from distances in a flat
- * town, or with nothing in the way.
+ * Source of the links. `good`: the file's links that deliver most frames; `all`: all the file's links, as the good ones leave most nodes
+ * unreachable; `unrated`: all links of a file without link quality; `town`, `open`: estimated from distances, in a flat town or with line
+ * of sight.
  */
 export type LinkBasis = "good" | "all" | "unrated" | "town" | "open";
 
@@ -35,13 +35,16 @@ export interface AdvisedMesh {
   readonly plan: MeshPlan;
   readonly ways: NamedWays;
   readonly basis: LinkBasis;
-  /** The node that would help most as a ROUTER of Meshtastic; `undefined` where that is not tried. */
+  /** Best candidate for Meshtastic's ROUTER role, if one is tried. */
   readonly router?: string | undefined;
-  /** The text of a scenario for it; `undefined` where none can be run. */
+  /** Scenario text; `undefined` if the mesh cannot be simulated. */
   readonly scenario: string | undefined;
 }
 
-/** @throws {SaidError | ScenarioError} where the mesh cannot be asked about */
+/**
+ * Analyses a mesh.
+ * @throws {SaidError | ScenarioError} if its description is insufficient or invalid
+ */
 export function advisedMesh({ mesh, paths, title, file, said }: AskedMesh): AdvisedMesh {
   const plan = meshPlanOf(mesh, said);
   const bases: readonly LinkBasis[] = basesOf(plan);
@@ -50,7 +53,7 @@ export function advisedMesh({ mesh, paths, title, file, said }: AskedMesh): Advi
     const heard = heardIn(meshScenario(plan, draft), file);
     if (heard === undefined) continue;
     const ways = waysOf(plan, heard);
-    // Who should relay is not known from a guess. Meshes of MeshCore need somebody who does.
+    // Estimated links are too uncertain for choosing relays, but MeshCore needs some.
     const isChosen = plan.hasLinks || plan.system === "meshcore";
     const relays = isChosen ? relaysFor(ways, ways.isOnMains).relays.map((relay) => ways.names[relay]!) : [];
     const router = plan.system === "meshtastic" && plan.hasLinks ? routerIn(plan, ways) : undefined;
@@ -63,7 +66,7 @@ export function advisedMesh({ mesh, paths, title, file, said }: AskedMesh): Advi
   return { plan, ways: waysOf(plan, byLinks(plan)), basis: plan.isMeasured ? "all" : "unrated", scenario: undefined };
 }
 
-/** On whom most others depend, unless it runs on a battery, is a gateway or relays first already. */
+/** The node on which most others depend, excluding battery nodes, gateways and existing relays. */
 function routerIn({ nodes }: MeshPlan, { names, gateways, isOnBattery, ...ways }: NamedWays): string | undefined {
   const { cutOff } = dependenceIn({ ...ways, gateways });
   const isRelay = (name: string) => nodes.some((node) => node.name === name && node.role === "relay");
@@ -75,26 +78,26 @@ function routerIn({ nodes }: MeshPlan, { names, gateways, isOnBattery, ...ways }
 }
 
 /**
- * Who is cut off with another preset, whose links reach less far or further.
- * @param file of the scenario that `advisedMesh` drafted
+ * Recomputes the topology for another LoRa preset, which changes the range.
+ * @param file path of the drafted scenario
  */
 export function waysWithPreset({ plan, scenario }: AdvisedMesh, preset: string, file: string): NamedWays | undefined {
   const heard = scenario && heardIn(scenario, file, [`radio.preset=${preset}`]);
   return heard ? waysOf(plan, heard) : undefined;
 }
 
-/** Whether who hears whom is a guess from distances. */
+/** Whether the links are estimated from distances. */
 export function isGuess({ basis }: Pick<AdvisedMesh, "basis">): boolean {
   return basis === "town" || basis === "open";
 }
 
-/** What can be simulated, the likeliest first. Meshes of IEEE 802.15.4 are seldom spread over a town. */
+/** Most likely first. IEEE 802.15.4 meshes seldom span a town. */
 function basesOf({ system, hasLinks, isMeasured }: MeshPlan): readonly LinkBasis[] {
   if (hasLinks) return isMeasured ? ["good"] : [];
   return system === "thread" ? ["open"] : ["town", "open"];
 }
 
-/** Who hears whom by the simulated radio; `undefined` where most nodes are out of reach. */
+/** Connectivity under the simulated radio; `undefined` if most nodes are out of range. */
 function heardIn(text: string, file: string, set: readonly string[] = []): Hearing | undefined {
   const request = { file, seed: undefined, set };
   const opened = required(openScenarioText(text, request));
@@ -111,14 +114,14 @@ function byLinks({ mesh, gateways }: MeshPlan): Hearing {
   return { names, gateways: gateways.map((name) => names.indexOf(name)), graph: graphOf(mesh) };
 }
 
-/** Nodes that nobody hears are in no world, but in the mesh. */
+/** Adds isolated nodes, which belong to the mesh but are not simulated. */
 function waysOf({ mesh, system, hasLinks }: MeshPlan, { names, gateways, graph }: Hearing): NamedWays {
   const known = new Set(names);
   const alone = hasLinks ? mesh.nodes.filter(({ name }) => !known.has(name)).map(({ name }) => name) : [];
   const all = [...names, ...alone];
   const nodes = new Map<string, MeshNode>(mesh.nodes.map((node) => [node.name, node]));
   const roles = all.map((name) => nodes.get(name)?.role);
-  // In a mesh of MeshCore only repeaters pass messages on.
+  // In MeshCore only repeaters forward.
   const isSilent = system === "meshcore" && roles.includes("relay");
   return {
     ...{ names: all, gateways },

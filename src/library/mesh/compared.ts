@@ -1,25 +1,25 @@
-/** Two ways to run a mesh, compared world by world, and how such comparisons are told. */
+/** Seed-by-seed comparison of two mesh configurations. */
 
 import { short } from "../../../reports/protocols/gauge.ts";
 import { seedsWords } from "../../../reports/protocols/words.ts";
 import type { Arm, Measures } from "../../experiment/sweep/study.ts";
 
-/** Fewer readings more, as a share of all, help nobody: own choice. */
+/** Smaller differences in PDR do not matter. Our choice. */
 export const WORTH = 0.02;
 
 export interface Compared {
-  /** Worlds in which both are known. */
+  /** Number of seeds with a value for both arms. */
   readonly worlds: number;
-  /** Means over these. */
+  /** Means over those seeds. */
   readonly one: number;
   readonly other: number;
-  /** 1: the one has more in each world, −1: less in each; 0: other chances turn it. */
+  /** 1: `one` is greater for every seed; −1: smaller for every seed; 0: mixed. */
   readonly isMore: -1 | 0 | 1;
-  /** The one has less in some world. */
+  /** `one` is smaller for at least one seed. */
   readonly isEverLess: boolean;
 }
 
-/** @param of what is compared; `undefined` where it is not known */
+/** Compares two arms on the seeds for which `metric` is defined in both. */
 export function compared(one: Arm, other: Arm, of: (world: Measures) => number | undefined): Compared | undefined {
   const pairs = one.worlds.flatMap((world, seed) => {
     const across = other.worlds[seed];
@@ -32,12 +32,12 @@ export function compared(one: Arm, other: Arm, of: (world: Measures) => number |
   return { worlds: pairs.length, one: mean(0), other: mean(1), isMore, isEverLess: pairs.some(([a, b]) => a < b) };
 }
 
-/** The share of all readings that arrive. */
+/** Packet delivery ratio. */
 export const delivered = ({ deliveryRatio }: Measures) => deliveryRatio ?? undefined;
-/** The share of the time for which a node hears others, in the mean of all nodes. */
+/** Fraction of time the channel is busy, averaged over nodes. */
 export const busy = ({ channelLoad }: Measures) => channelLoad?.mean;
 
-/** 1 or −1 where the difference is worth a word, and the same in each world. */
+/** Returns ±1 if the difference is relevant and has the same sign for every seed, otherwise 0. */
 export function verdictOf({ one, other, isMore }: Compared): -1 | 0 | 1 {
   return Math.abs(one - other) < WORTH ? 0 : isMore;
 }
@@ -50,7 +50,7 @@ export function unsure({ one, other, isMore }: Compared): string {
   return Math.abs(one - other) >= WORTH && isMore === 0 ? "; other seeds reverse that" : "";
 }
 
-/** "78 %", "2.1 %". */
+/** Formats a fraction: "78 %", "2.1 %". */
 export function shareWords(share: number): string {
   return `${short(Math.round(share * 1000) / 10)} %`;
 }

@@ -1,32 +1,30 @@
-/** Who is cut off from the gateways if a node fails. */
+/** Finds the nodes that lose all routes to the gateways when another node fails. */
 import type { Graph } from "../../../models/topology/topology.ts";
 
-/** A mesh as those see it who wait for readings. */
 export interface Ways {
   readonly graph: Graph;
-  /** Vertices where readings arrive. */
   readonly gateways: readonly number[];
-  /** Whether a vertex passes nothing on for others. */
+  /** Whether a vertex never forwards. */
   readonly isLeaf: (vertex: number) => boolean;
 }
 
 export interface Dependence {
   /** Whether each vertex reaches a gateway. */
   readonly isReached: readonly boolean[];
-  /** Of each vertex, those that reach no gateway without it, ascending. */
+  /** For each vertex, the vertices that reach no gateway without it, ascending. */
   readonly cutOff: readonly (readonly number[])[];
 }
 
 const NOWHERE = -1;
 
 /**
- * The dominators of each vertex, seen from the gateways: K. Cooper, T. Harvey, K. Kennedy, "A simple, fast dominance algorithm",
- * Rice University, 2001, here in the order of a breadth-first search.
+ * Computes dominators from the gateways: K. Cooper, T. Harvey, K. Kennedy, "A simple, fast dominance algorithm", Rice University, 2001,
+ * here in breadth-first order.
  */
 export function dependenceIn(ways: Ways): Dependence {
   const { graph } = ways;
   const { order, place } = searched(ways);
-  // All gateways begin at one vertex that is none: what hangs on several of them depends on neither.
+  // A virtual root above all gateways: a node that reaches several depends on none of them.
   const source = graph.order;
   const above = new Int32Array(graph.order + 1).fill(NOWHERE);
   above[source] = source;
@@ -61,12 +59,11 @@ export function dependenceIn(ways: Ways): Dependence {
   return { isReached: Array.from(above.subarray(0, graph.order), (one) => one !== NOWHERE), cutOff };
 }
 
-/** Gateways pass on what they hear, as all others do that are no leaves. */
 function passes({ gateways, isLeaf }: Ways, vertex: number): boolean {
   return !isLeaf(vertex) || gateways.includes(vertex);
 }
 
-/** The vertices that a way leads to, the nearest first, and the place of each among them. */
+/** Reachable vertices in breadth-first order, and each vertex's index in it. */
 function searched(ways: Ways): { readonly order: readonly number[]; readonly place: Int32Array } {
   const { graph, gateways } = ways;
   const place = new Int32Array(graph.order + 1).fill(NOWHERE);

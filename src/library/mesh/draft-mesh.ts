@@ -1,4 +1,4 @@
-/** A scenario for a mesh that people have, with comments on what no file of a mesh can say. */
+/** Drafts a scenario for an existing mesh. Its comments mark the assumptions that mesh files cannot supply. */
 import type { MeshNode } from "../../files/site/mesh.ts";
 import type { FreeSettings } from "../../scenario/description.ts";
 import { knownCatalogues } from "../../scenario/known-catalogues.ts";
@@ -6,11 +6,11 @@ import { writtenOf } from "../../scenario/sweep/written.ts";
 import { plain } from "../draft/amounts.ts";
 import type { MeshPlan, MeshSystem } from "./mesh-plan.ts";
 
-/** The files of a mesh, as the scenario writes their paths. */
+/** Paths of the mesh's files, as written in the scenario. */
 export interface MeshPaths {
-  /** With the links, or with all that is known. */
+  /** The main file, with the links if any. */
   readonly mesh: string;
-  /** Another file with the places; left out: there is none. */
+  /** A separate file of positions. */
   readonly places?: string | undefined;
 }
 
@@ -31,38 +31,37 @@ const USUAL_BOARDS: { readonly [system in MeshSystem]: string } = {
   thread: "nrf52840",
 };
 
-/** Protocols of the scenario that answers compare. */
+/** Protocol names in the drafted scenario. */
 export const CLOCK = "by-the-clock";
 export const OFTEN = "often";
 export const HOURLY = "hourly";
 export const CHANGES = "changes";
 export const FEW_RELAYS = "few-relays";
 export const ONE_ROUTER = "one-router";
-/** Worlds that are compared: what is better in each of eight is so by chance in one of 128 meshes. Own choice. */
+/** Eight seeds all agree by chance with probability 1/128. Our choice. */
 const WORLDS = 8;
 /**
- * All of Meshtastic's that fit between 869.4 and 869.65 MHz, where Europe's meshes send. New devices have the first; where time is short,
- * the last are left out.
+ * All Meshtastic presets that fit the European band of 869.4 to 869.65 MHz. The first is the factory default; the last are dropped when
+ * time is short.
  */
 const PRESETS = ["LongFast", "MediumFast", "MediumSlow", "ShortFast", "ShortSlow", "LongModerate", "LongSlow"] as const;
 
-/** No file says what the nodes measure, nor what its owner wants to know of. */
+/** Mesh files specify neither sensors nor alarms. */
 const ALARM = { outside: ["11 °C", "19 °C"], lasts: "1 h" } as const;
 export const ALARM_WORDS = `The alarms are an example: temperatures below ${ALARM.outside[0]} or above ${ALARM.outside[1]}, for an hour on average. Put your own into the scenario.`;
 
 export interface MeshDraft {
   readonly paths: MeshPaths;
-  /** For people. */
   readonly title: string;
-  /** Nothing stands between the nodes; else they are in a town. It counts where nobody measured who hears whom. */
+  /** Line of sight instead of a town; used only without measured links. */
   readonly isOpen: boolean;
-  /** Who alone passes messages on in one of the protocols; left out: that is not tried. */
+  /** Adds an arm in which only these nodes forward. */
   readonly relays?: readonly string[];
-  /** Who is a ROUTER of Meshtastic in one of the protocols; left out: that is not tried. */
+  /** Adds an arm with this node in Meshtastic's ROUTER role. */
   readonly router?: string | undefined;
 }
 
-/** The text of a scenario that can be run and swept. */
+/** Renders a scenario that can be run and swept. */
 export function meshScenario(plan: MeshPlan, { paths, title, isOpen, relays = [], router }: MeshDraft): string {
   const { system, hasLinks, gateways, nodes } = plan;
   const isPlaced = nodes.every(({ place }) => place !== undefined);
@@ -102,7 +101,7 @@ export function meshScenario(plan: MeshPlan, { paths, title, isOpen, relays = []
   return `${lines.join("\n")}\n`;
 }
 
-/** Boards as the file names them, where the catalogue has them, and who is on the mains. */
+/** Board and mains settings from the mesh file. */
 function equipmentOf({ system, gateways, nodes }: MeshPlan): object {
   const sensing = nodes.filter(({ name }) => !gateways.includes(name));
   const groups = Map.groupBy(sensing, (node) => boardNameOf(system, node));
@@ -117,12 +116,12 @@ function equipmentOf({ system, gateways, nodes }: MeshPlan): object {
   };
 }
 
-/** A board of the catalogue: the node's own where it is known, else the usual one. */
+/** Returns the node's board if the catalogue has it, otherwise the system's default. */
 export function boardNameOf(system: MeshSystem, node: MeshNode): string {
   return boardOf(node) ?? USUAL_BOARDS[system];
 }
 
-/** Programs write hardware in capitals, with signs between words: "HELTEC_V3". */
+/** Mesh files spell hardware like "HELTEC_V3". */
 function boardOf({ hardware = "" }: MeshNode): string | undefined {
   return Object.keys(knownCatalogues.boards).find((name) => plain(name) === plain(hardware));
 }
@@ -161,7 +160,7 @@ function protocolLines(
   ];
 }
 
-/** Settings without those that say nothing. */
+/** Drops settings that are `false` or an empty list. */
 function given(settings: FreeSettings): FreeSettings {
   const says = (value: unknown) => value !== false && !(Array.isArray(value) && value.length === 0);
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => says(value)));

@@ -1,12 +1,13 @@
-/** What the graph of a mesh answers, as far as somebody measured it. */
 import { type AdvisedMesh, isGuess, waysWithPreset } from "./advised-mesh.ts";
 import { cutOffWith, type MeshAnswer, meshAnswers } from "./mesh-answers.ts";
 import type { MeshSystem } from "./mesh-plan.ts";
 
-/** So many names are told, where nobody asks for more. */
 const NAMED = 5;
 
-/** @param most so many names are told */
+/**
+ * Answers the topology questions if links were measured; otherwise explains how to measure them.
+ * @param most maximum number of names listed
+ */
 export function graphAnswers(found: AdvisedMesh, most = NAMED): readonly MeshAnswer[] {
   const { system, why } = found.plan;
   return isGuess(found)
@@ -14,7 +15,10 @@ export function graphAnswers(found: AdvisedMesh, most = NAMED): readonly MeshAns
     : meshAnswers(found.ways, { system, isGatewayGuessed: why === "middle", most });
 }
 
-/** What the graph says with another preset, where that differs. @param file of the scenario */
+/**
+ * Answers for another LoRa preset, if they differ.
+ * @param file the scenario's path
+ */
 export function answersWithPreset(
   found: AdvisedMesh,
   preset: string | undefined,
@@ -27,14 +31,14 @@ export function answersWithPreset(
 
 const TABLE = "a table with the columns node, neighbour and snr";
 
-/** How owners come by the neighbours of all nodes. Meshtastic: meshtastic.org/docs/configuration/module/neighbor-info. */
+/** How to collect all neighbour tables. Meshtastic: meshtastic.org/docs/configuration/module/neighbor-info. */
 const WAYS_TO_KNOW: { readonly [system in MeshSystem]: string } = {
   meshtastic: `switch on the module Neighbor Info on each node, with "Transmit over LoRa" (it takes a channel with a key of your own). After some hours, save what your gateway publishes by MQTT as JSON, or write ${TABLE}`,
   meshcore: `ask each repeater for its neighbours, and write ${TABLE}`,
   thread: `save Zigbee2MQTT's network map, the neighbour tables of OpenThread, or ${TABLE}`,
 };
 
-/** Hills and houses decide who hears whom: a guess from distances would say that nobody depends on anybody. */
+/** Terrain and buildings determine links, so an estimate from distances would hide every dependence. */
 function unmeasuredAnswers(system: MeshSystem): readonly MeshAnswer[] {
   return [
     {

@@ -1,4 +1,4 @@
-/** What the graph of a mesh answers at once: who is cut off if a node fails, who hears nobody, and who should relay. */
+/** Advice from a mesh's graph alone: single points of failure, isolated nodes and choice of relays. */
 import { hopDistances, largestPiece } from "../../../models/topology/graph.ts";
 import { count } from "../../../reports/number.ts";
 import { capital } from "../../../reports/protocols/words.ts";
@@ -8,13 +8,11 @@ import { dependenceIn, type Ways } from "./dependence.ts";
 import type { MeshSystem } from "./mesh-plan.ts";
 import { relaysFor } from "./relays.ts";
 
-/** A question of people who own a mesh. */
 export interface MeshAnswer extends Answered {
   /** The answer without the flags that it names, for pages; left out where it names none. */
   readonly pageAnswer?: string;
 }
 
-/** A mesh with names, as those see it who wait for readings. */
 export interface NamedWays extends Ways {
   readonly names: readonly string[];
   readonly isOnMains: (vertex: number) => boolean;
@@ -24,13 +22,12 @@ export interface NamedWays extends Ways {
 
 export interface MeshQuestions {
   readonly system: MeshSystem;
-  /** Where readings arrive is not known: the node that stands for it may fail like any other. */
+  /** The gateway was guessed, so its failure is treated like any node's. */
   readonly isGatewayGuessed?: boolean;
-  /** So many names are told at most; left out: all. */
+  /** Maximum number of names listed. Default: all. */
   readonly most?: number | undefined;
 }
 
-/** So many nodes on which others depend are named one by one. */
 const NAMED = 3;
 
 export function meshAnswers(ways: NamedWays, questions: MeshQuestions): readonly MeshAnswer[] {
@@ -43,14 +40,14 @@ export function meshAnswers(ways: NamedWays, questions: MeshQuestions): readonly
   ];
 }
 
-/** Who is cut off with another preset, where that differs. */
+/** Lists the single points of failure under another preset, if they differ. */
 export function cutOffWith(preset: string, other: NamedWays, ways: NamedWays, most?: number): readonly MeshAnswer[] {
   const answer = cutOffAnswer(other, most ?? other.names.length);
   if (answer === cutOffAnswer(ways, most ?? ways.names.length)) return [];
   return [{ question: `Who is cut off if a node fails, with ${preset}?`, answer }];
 }
 
-/** @param most so many names are told for each node */
+/** @param most maximum number of names per critical node */
 function cutOffAnswer(ways: NamedWays, most: number): string {
   const { names, gateways } = ways;
   const vital = dependenceIn(ways)
@@ -67,7 +64,7 @@ function cutOffAnswer(ways: NamedWays, most: number): string {
   return `${capital(told.join("; "))}.${more}`;
 }
 
-/** What is lost with the only gateway: readings have nowhere to go, and the mesh itself may fall apart. */
+/** The effect of losing the only gateway, which may also partition the mesh. */
 function gatewayLoss(ways: NamedWays, { isGatewayGuessed, most }: MeshQuestions): readonly MeshAnswer[] {
   const [gateway, ...others] = ways.gateways;
   if (others.length > 0) return [];
@@ -93,7 +90,7 @@ function aloneAnswer(ways: NamedWays, most: number): string {
   return `${first} No way leads from ${listed(apart, most)} to ${goalOf(ways)}.`;
 }
 
-/** How owners make nodes relay, and keep others from it. Meshtastic: meshtastic.org/docs/configuration/radio/device, roles. */
+/** How to configure relays. Meshtastic: meshtastic.org/docs/configuration/radio/device, roles. */
 const ROLES: { readonly [system in MeshSystem]: string } = {
   meshtastic:
     " To try it in the Meshtastic app, these keep the role CLIENT (ROUTER only where the antenna stands high and power never ends), and all others get CLIENT_MUTE.",
@@ -120,7 +117,6 @@ function relayAnswer(ways: NamedWays, { system, most }: MeshQuestions): string {
   return `${enough}${power}${ROLES[system]}`;
 }
 
-/** Where readings arrive. */
 function goalOf({ names, gateways }: NamedWays): string {
   return listed(gateways.map((gateway) => names[gateway]!));
 }

@@ -1,4 +1,4 @@
-/** What a mesh is taken for, before anything is simulated: its radio, whose links count, and where readings arrive. */
+/** Infers a mesh's protocol stack, usable nodes and gateways from its files, before simulation. */
 import { centre, largestPiece } from "../../../models/topology/graph.ts";
 import type { KnownMesh } from "../../files/mesh/mesh-in.ts";
 import type { MeshNode } from "../../files/site/mesh.ts";
@@ -7,47 +7,49 @@ import { knownCatalogues } from "../../scenario/known-catalogues.ts";
 import { SaidError } from "../advise/said.ts";
 import { graphOf } from "./mesh-summary.ts";
 
-/** What people run on such nodes. */
 export type MeshSystem = "meshtastic" | "meshcore" | "thread";
 
-/** Why a node is taken for the gateway. */
+/** How the gateway was chosen. */
 export type GatewayReason = "asked" | "named" | "own" | "middle";
 
 export interface MeshPlan {
   readonly mesh: KnownMesh;
   readonly system: MeshSystem;
-  /** Links come from the file; else from the radio, by distance. */
+  /** Links come from the file rather than from the radio model. */
   readonly hasLinks: boolean;
-  /** The file says how good its links are. */
+  /** The file gives link quality. */
   readonly isMeasured: boolean;
-  /** The nodes that can be simulated: those with a link, or with a place. */
+  /** The nodes that can be simulated: those with a link or a position. */
   readonly nodes: readonly MeshNode[];
   readonly gateways: readonly string[];
   readonly why: GatewayReason;
-  /** Of each node that is not on the mains, as scenarios have it. */
+  /** Scenario settings for battery-powered nodes. */
   readonly battery: FreeSettings;
 }
 
-/** A common cell of 18650 type. Own choice. */
+/** A common 18650 cell. Our choice. */
 const BATTERY = "3000 mAh";
 
-/** What is said of a mesh beside its files. */
+/** User options that supplement the mesh files. */
 export interface SaidOfMesh {
-  /** The gateway's name, or any of its ids; left out: the files, or the middle of the mesh, decide. */
+  /** Name or id. Default: from the files, or else the central node. */
   readonly gateway?: string | undefined;
-  /** The node whose radio wrote one of the files. */
+  /** The node that exported one of the files. */
   readonly own?: string | undefined;
-  /** A charge, or a cell by its name in scenarios. */
+  /** A capacity or a cell name. */
   readonly battery?: string | undefined;
 }
 
-/** Names of kinds of files whose meshes speak IEEE 802.15.4. */
+/** File kinds of IEEE 802.15.4 meshes. */
 const THREAD = /zigbee|zha|openthread|cooja|k7/iu;
 const MESHCORE = /meshcore/iu;
 
-/** @throws SaidError where there is no such gateway, or nothing says who could hear whom */
+/**
+ * Builds the plan.
+ * @throws SaidError for an unknown gateway, or if there are neither links nor positions
+ */
 export function meshPlanOf(mesh: KnownMesh, { gateway, own = mesh.linksOf, battery = BATTERY }: SaidOfMesh): MeshPlan {
-  // Whom one node hears says nothing of the others.
+  // One node's neighbour table does not describe the whole mesh.
   const hasLinks = mesh.linksOf === undefined && mesh.links.length > 0;
   const measured = mesh.links.filter(({ quality }) => quality !== undefined);
   const isMeasured = hasLinks && measured.length > 0;
@@ -97,7 +99,7 @@ function middleByLinks(mesh: KnownMesh): string {
   return mesh.nodes[vertices[centre(graph)]!]!.name;
 }
 
-/** The node nearest to the middle of all. A degree east counts as much as one north: good enough to find a middle. */
+/** The node nearest the centroid. Treats degrees of longitude and latitude alike, which suffices here. */
 function middleByPlaces(nodes: readonly MeshNode[]): string {
   const mean = (of: "x" | "y") => nodes.reduce((sum, { place }) => sum + place![of], 0) / nodes.length;
   const [x, y] = [mean("x"), mean("y")];

@@ -1,31 +1,30 @@
-/** What there is in a mesh, as its file says it: for people in a few lines, for programs as JSON. */
+/** Reads a mesh file and summarises it, as a JSON object and as text. */
 import { hopDistances, largestPiece } from "../../../models/topology/graph.ts";
 import type { Graph } from "../../../models/topology/topology.ts";
 import { count } from "../../../reports/number.ts";
 import type { KnownMesh } from "../../files/mesh/mesh-in.ts";
 import type { Mesh, MeshRole } from "../../files/site/mesh.ts";
 
-/** The facts of a mesh. */
 export interface MeshSummary {
   readonly file: string;
-  /** What kind of file it is. */
+  /** The file format. */
   readonly kind: string;
   readonly nodes: readonly string[];
-  /** Nodes by what the file says that they are. */
+  /** Node names by declared role. */
   readonly roles: { readonly [role in MeshRole]: readonly string[] };
-  /** Nodes whose place is known. */
+  /** Number of nodes with a position. */
   readonly placed: number;
-  /** Pairs of nodes of which one hears the other. */
+  /** Number of node pairs with a link in either direction. */
   readonly links: number;
-  /** The only node whose neighbours are known; `null`: those of all are, or of nobody. */
+  /** Set if only this node's neighbours are known. */
   readonly linksOf: string | null;
-  /** What says how good links are; `null`: nothing does. */
+  /** The link quality metric, if any. */
   readonly quality: string | null;
-  /** Nodes that hear nobody, and that nobody hears, where there are links. */
+  /** Nodes without links, in a file that has links. */
   readonly alone: readonly string[];
-  /** Nodes that no way leads to from the largest part of the mesh, those that are alone left out. */
+  /** Nodes with links that are disconnected from the largest component. */
   readonly apart: readonly string[];
-  /** Nodes by the hardware that the file names. */
+  /** Node count by hardware name. */
   readonly hardware: { readonly [name: string]: number };
   readonly onMains: readonly string[];
 }
@@ -54,7 +53,7 @@ export function meshSummary({ kind, ...mesh }: KnownMesh, file: string): MeshSum
   };
 }
 
-/** Who hears whom, in either direction. */
+/** Builds the undirected link graph. */
 export function graphOf({ nodes, links }: Mesh): Graph {
   const vertices = new Map(nodes.map(({ name }, vertex) => [name, vertex]));
   const neighbours = nodes.map(() => new Set<number>());
@@ -99,7 +98,6 @@ export function meshText(mesh: MeshSummary): string {
   return `${file}: ${kind}, with ${count(nodes.length)} ${nodes.length === 1 ? "node" : "nodes"}.\n${body}`;
 }
 
-/** So many names are told one by one. */
 const NAMED = 8;
 
 function some(names: readonly string[]): string {

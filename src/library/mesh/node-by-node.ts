@@ -1,4 +1,4 @@
-/** A mesh node by node: how long batteries last without the sun, and how many readings arrive. */
+/** Per-node results of a mesh: battery lifetime without solar power, and PDR. */
 import { counted, listed } from "../../experiment/explain/words.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { loadScenario } from "../load-scenario.ts";
@@ -9,16 +9,13 @@ import type { MeshAnswer } from "./mesh-answers.ts";
 import { presetChoice } from "./preset-choice.ts";
 
 export interface NodeByNode {
-  /** Days by name, of nodes on batteries. */
+  /** Lifetime in days by node name, for battery-powered nodes. */
   readonly lives: ReadonlyMap<string, number>;
-  /** The share of its readings that arrive, by name. */
+  /** PDR by node name. */
   readonly arriving: ReadonlyMap<string, number>;
 }
 
-/**
- * Runs the drafted scenario once, with readings every 15 min and the preset that its study chose.
- * @param file the scenario
- */
+/** Runs the drafted scenario `file` once, with a reading every 15 min and the preset that the study chose. */
 export function nodeByNode(file: string, study: Study): NodeByNode {
   const preset = presetChoice(study)?.name;
   const loaded = loadScenario(file, { set: preset === undefined ? [] : [`radio.preset=${preset}`] });
@@ -30,20 +27,19 @@ export function nodeByNode(file: string, study: Study): NodeByNode {
     new Map(node.flatMap((name, row) => (Number.isNaN(of(row)) ? [] : [[name, of(row)] as const])));
   return {
     lives: known((row) => lifeDays[row]!),
-    // 0 of 0 is not a number.
+    // 0/0 is NaN, which omits the node.
     arriving: known((row) => deliveries[row]! / expectedDeliveries[row]!),
   };
 }
 
-/** So many names are told in a terminal. Own choice. */
 const NAMED = 6;
-/** Of a node with fewer, most alarms of an hour are missed at a reading every 15 min. Own choice. */
+/** Below this PDR, most one-hour alarms are missed at a reading every 15 min. Our choice. */
 const WEAK = 0.7;
 
 /**
- * None where all do well.
- * @param arriving the share of its readings that arrive, by name
- * @param most so many names are told; left out: some
+ * Lists the nodes with a low PDR, if any.
+ * @param arriving PDR by node name
+ * @param most maximum number of names listed
  */
 export function weakAnswers(arriving: ReadonlyMap<string, number>, most = NAMED): readonly MeshAnswer[] {
   const weak = weakIn(arriving).toSorted(([, one], [, other]) => one - other);
@@ -57,7 +53,7 @@ export function weakAnswers(arriving: ReadonlyMap<string, number>, most = NAMED)
   ];
 }
 
-/** How many nodes that are, as the rest of a sentence; "" where all do well. */
+/** Formats the number of low-PDR nodes as a trailing clause; "" if there are none. */
 export function weakWords(arriving: ReadonlyMap<string, number>): string {
   const weak = weakIn(arriving).length;
   return weak === 0 ? "" : `, but fewer than ${shareWords(WEAK)} of those of ${counted(weak, "node")}`;

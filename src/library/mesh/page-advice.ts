@@ -1,4 +1,4 @@
-/** What the page of a mesh's results says first: the answers that `advise` gave, and what they rest on. */
+/** Input for the advice at the top of a mesh's results page. */
 import { capital } from "../../../reports/protocols/words.ts";
 import type { StudyAdvice } from "../../../reports/study/advice.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
@@ -12,13 +12,13 @@ import { armsWith } from "./simulated-answers.ts";
 import { takenWords } from "./taken-words.ts";
 
 export interface ToldOfMesh {
-  /** All questions with their answers, in the order in which they were told. */
+  /** The answers of `advise`, in printed order. */
   readonly asked: readonly MeshAnswer[];
-  /** The share of its readings that arrive, by a node's name. */
+  /** PDR by node name. */
   readonly arriving: ReadonlyMap<string, number>;
 }
 
-/** `undefined` where no simulation has a result that could be shown. */
+/** Builds the advice for a mesh's results page; `undefined` if there are no results. */
 export function meshPageAdvice(
   found: AdvisedMesh,
   study: Study,
@@ -52,7 +52,6 @@ function arrivingWords(all: Arm, routed: Arm | undefined, router: string | undef
   return now === undefined ? "how many readings arrive is not known" : `${shareWords(now.one)} of all readings arrive`;
 }
 
-/** The protocols of the draft, in words. */
 function settingsOf({ protocol, kind }: Arm, router: string | undefined): string {
   const words: { readonly [protocol: string]: string } = {
     [CLOCK]: kind === "send-all" ? "every reading" : "a reading every 15 min",

@@ -1,4 +1,4 @@
-/** Which preset of a LoRa radio brings most readings, by simulated worlds. */
+/** Chooses the LoRa preset with the highest simulated PDR. */
 import { listWords } from "../../../reports/protocols/words.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import { busy, compared, delivered, shareWords, sure, WORTH } from "./compared.ts";
@@ -7,12 +7,12 @@ import { CLOCK } from "./draft-mesh.ts";
 const PRESET = "radio.preset";
 
 export interface PresetChoice {
-  /** The preset to use; `undefined` where none is known to work. */
+  /** `undefined` if no preset is known to work. */
   readonly name: string | undefined;
   readonly answer: string;
 }
 
-/** `undefined` where presets were not compared. */
+/** Returns an arm's preset; `undefined` if presets were not compared. */
 export function presetOf({ circumstances, choices }: Arm): string | undefined {
   const preset = circumstances[PRESET] ?? choices[PRESET];
   return preset === undefined ? undefined : String(preset);
@@ -21,11 +21,11 @@ export function presetOf({ circumstances, choices }: Arm): string | undefined {
 interface TriedPreset {
   readonly name: string;
   readonly arm: Arm;
-  /** Of all readings, those that arrive. */
+  /** PDR. */
   readonly share: number;
 }
 
-/** `undefined` where presets were not compared. */
+/** Chooses the best preset; `undefined` if presets were not compared. */
 export function presetChoice({ arms }: Study): PresetChoice | undefined {
   const tried = arms.filter((arm) => arm.protocol === CLOCK && presetOf(arm) !== undefined);
   if (tried.length === 0) return undefined;
@@ -46,7 +46,7 @@ export function presetChoice({ arms }: Study): PresetChoice | undefined {
   return { name: chosen.name, answer: `${answer}${unknownWords(unknown)}` };
 }
 
-/** What cannot be simulated is a mesh in pieces; for all others there was no time. */
+/** A failed arm means a partitioned mesh; the others ran out of time. */
 function unknownWords(arms: readonly Arm[]): string {
   const names = (hasFailed: boolean) =>
     listWords(arms.filter((arm) => (arm.hasFailed === true) === hasFailed).map((arm) => presetOf(arm)!));
@@ -69,7 +69,7 @@ function clearly({ name, share, arm }: TriedPreset, worse: readonly TriedPreset[
   return `${name}: ${shareWords(share)} of all readings arrive${more}${isSure ? sure(worlds) : ""}.`;
 }
 
-/** Among those that bring about as much, the one that leaves most of the channel to others. */
+/** Among presets with a similar PDR, the one with the lowest channel load is chosen. */
 function amongGood(chosen: TriedPreset, good: readonly TriedPreset[], worse: readonly TriedPreset[]): string {
   const alike = presetsWords(good.filter((one) => one !== chosen));
   const rest = worse.length === 0 ? "" : ` Fewer do with ${presetsWords(worse)}.`;

@@ -1,4 +1,4 @@
-/** The mesh in a file of any kind: what a program wrote, a neighbour table, or a list of places. */
+/** Parses a mesh from a tool's export, a neighbour table or a list of positions. */
 import { isBelowStation } from "../../files/log/station-head.ts";
 import { withNamesOf } from "../../files/mesh/known-names.ts";
 import { type KnownMesh, meshIn } from "../../files/mesh/mesh-in.ts";
@@ -7,9 +7,9 @@ import { isNeighbourTable, neighbourTable } from "../../files/site/neighbour-tab
 import { hasPlaces, placesIn } from "../../files/site/place-table.ts";
 
 /**
- * @param fileName for messages
- * @returns `undefined` where the text describes no mesh
- * @throws SettingError where it does, and cannot be used
+ * Parses a mesh; `undefined` if the text is not one.
+ * @param fileName for error messages
+ * @throws SettingError if the mesh is invalid
  */
 export function meshOf(text: string, fileName: string): KnownMesh | undefined {
   const known = meshIn(text);
@@ -22,7 +22,7 @@ export function meshOf(text: string, fileName: string): KnownMesh | undefined {
       : [];
   const links = !isGeoJson && isNeighbourTable(text) ? neighbourTable(text, fileName)! : [];
   const nodes = new Map(places.map((node) => [node.name, node]));
-  // Who stands in many rows has sent many readings: a log, whose rows also tell places.
+  // Repeated node names indicate a sensor log with position columns.
   if (nodes.size < places.length && links.length === 0) return undefined;
   if (places.length === 0 && links.length === 0) return undefined;
   for (const { where, hearer, heard } of links)
@@ -31,7 +31,7 @@ export function meshOf(text: string, fileName: string): KnownMesh | undefined {
   return { kind, nodes: [...nodes.values()], links };
 }
 
-/** The links are the mesh's own, and names those of the places. What both files say of a node, the mesh's own says. */
+/** Combines a mesh with a file of positions. Links come from `mesh` and names from `places`; on other conflicts `mesh` wins. */
 export function joinedMesh(mesh: KnownMesh, places: KnownMesh): KnownMesh {
   const { nodes, links } = withNamesOf(places, mesh);
   const known = new Map<string, MeshNode>(places.nodes.map((node) => [node.name, node]));

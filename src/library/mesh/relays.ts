@@ -1,17 +1,17 @@
-/** Who should relay: few nodes over which all that can be reached are reached. */
+/** A small set of relays that connects all reachable nodes to a gateway. */
 import type { Ways } from "./dependence.ts";
 
 export interface RelayChoice {
-  /** In the order in which they were chosen; none where all reach a gateway directly. */
+  /** In order of selection; empty if all nodes reach a gateway directly. */
   readonly relays: readonly number[];
-  /** Vertices that a gateway hears over these, gateways left out. */
+  /** Number of connected nodes, excluding gateways. */
   readonly reached: number;
 }
 
 /**
- * From the gateways on, the next relay is the node that is reached and reaches most that are not: S. Guha, S. Khuller, "Approximation
- * algorithms for connected dominating sets", Algorithmica 20, 1998. The set is seldom much larger than the smallest.
- * @param isPreferred decides between nodes that reach equally many
+ * Selects relays greedily, outward from the gateways, by most newly covered nodes: S. Guha, S. Khuller, "Approximation algorithms for
+ * connected dominating sets", Algorithmica 20, 1998. The set is seldom much larger than the minimum.
+ * @param isPreferred breaks ties
  */
 export function relaysFor({ graph, gateways, isLeaf }: Ways, isPreferred: (vertex: number) => boolean): RelayChoice {
   const isReached = new Uint8Array(graph.order);

@@ -1,17 +1,16 @@
-/** Whether it helps to report less or more often, by what arrives, what is missed and how busy the channel is. */
 import { count } from "../../../reports/number.ts";
 import { capital } from "../../../reports/protocols/words.ts";
 import type { Arm, Measures } from "../../experiment/sweep/study.ts";
 import { busy, compared, delivered, shareWords, sure, unsure, verdictOf, WORTH } from "./compared.ts";
 import { ALARM_WORDS } from "./draft-mesh.ts";
 
-/** Above this share of the time, Meshtastic's firmware sends no telemetry (`isTxAllowedChannelUtil` in src/airtime.cpp). */
+/** Above this channel load, Meshtastic's firmware sends no telemetry (`isTxAllowedChannelUtil` in src/airtime.cpp). */
 const BUSY = 0.25;
 
-/** `EnvironmentTelemetryModule::runOnce` asks for the time since the last reading, and not for what it was. */
+/** `EnvironmentTelemetryModule::runOnce` checks only the time since the last reading, not its value. */
 const CLOCK_ONLY = " (which Meshtastic's firmware cannot: it sends readings by the clock)";
 
-/** Readings every 15 min, hourly ones, and changes only. */
+/** Arms that report every 15 min, hourly, and on change. */
 export interface RareReports {
   readonly often: Arm;
   readonly hourly: Arm;
@@ -34,7 +33,7 @@ export function lessOften({ often, hourly, changes }: RareReports): string | und
   return `No: ${missed}. ${rest} ${channel} ${ALARM_WORDS}`;
 }
 
-/** @param more readings every 5 min @param often every 15 min */
+/** Whether reporting every 5 min (`more`) is better than every 15 min (`often`). */
 export function moreOften(more: Arm, often: Arm): string | undefined {
   const load = compared(more, often, busy);
   const most = compared(more, more, ({ channelLoad }) => channelLoad?.max);
@@ -64,7 +63,7 @@ function missedIn({ worlds }: Arm): Missed {
   return { events: sum(({ events }) => events), missed: sum(({ missedEvents }) => missedEvents) };
 }
 
-/** Whether the one misses fewer than chance explains: by two standard deviations of the difference of two counts. */
+/** Significant means more than two standard deviations of the difference of two counts. */
 function isFewer(one: Missed, other: Missed): boolean {
   const more = other.missed - one.missed;
   return more > 0 && more ** 2 > 4 * (one.missed + other.missed);

@@ -1,4 +1,4 @@
-/** What simulated worlds answer to those who own a mesh: which preset, and whether fewer relays or other reports help. */
+/** Mesh advice from simulation results: LoRa preset, relay roles and reporting rate. */
 import { yearsWords } from "../../../reports/protocols/gauge.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import { DAYS_A_YEAR } from "../../verdict/need.ts";
@@ -9,8 +9,8 @@ import { type PresetChoice, presetChoice, presetOf } from "./preset-choice.ts";
 import { lessOften, moreOften } from "./report-answers.ts";
 
 /**
- * Answers for which something was simulated: all that follow the choice of a preset are for that one.
- * @param router who was tried as a ROUTER; left out: nobody
+ * Answers the questions for which results exist, all under the chosen preset.
+ * @param router the node tried as a ROUTER, if any
  */
 export function simulatedAnswers(study: Study, router?: string): readonly MeshAnswer[] {
   const preset = presetChoice(study);
@@ -39,7 +39,7 @@ export function simulatedAnswers(study: Study, router?: string): readonly MeshAn
   return answers.flatMap(({ question, answer }) => (answer === undefined ? [] : [{ question, answer }]));
 }
 
-/** Of a study, the results with the preset that was chosen; all where none was compared. */
+/** Returns the arms with the chosen preset, or all if presets were not compared. */
 export function armsWith(preset: PresetChoice | undefined, { arms }: Study): readonly Arm[] {
   return preset === undefined ? arms : arms.filter((arm) => presetOf(arm) === preset.name);
 }
@@ -54,7 +54,7 @@ function helpAnswer(all: Arm | undefined, changed: Arm | undefined, otherwise: s
   return verdict === -1 ? `No: ${figures}${sure(worlds)}.` : `It makes no difference: ${figures}${unsure(share)}.`;
 }
 
-/** The preset with which few relays bring more than the chosen one does at its best; "" where there is none. */
+/** Names a preset with which few relays beat the chosen preset at its best; "" if there is none. */
 function elsewhere({ arms }: Study, preset: PresetChoice | undefined, all: Arm | undefined): string {
   const own = arms.filter(({ protocol }) => protocol === FEW_RELAYS);
   const few = own.find((arm) => presetOf(arm) === preset?.name);
@@ -67,7 +67,7 @@ function elsewhere({ arms }: Study, preset: PresetChoice | undefined, all: Arm |
   return best === undefined ? "" : ` With ${best.name} it does: ${shareWords(best.share)} arrive if only these relay.`;
 }
 
-/** Where nodes sleep, what counts is how long their batteries last. */
+/** For sleeping nodes, the relevant metric is battery lifetime. */
 function lifeAnswer(often: Arm, changes: Arm): string | undefined {
   const life = compared(changes, often, ({ lifeDays }) => lifeDays?.firstDead);
   if (life === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** Which solar panels carry the nodes of a mesh through the darkest month, board by board. */
+/** Sizes the solar panel that powers each board of a mesh through the darkest month. */
 import { short } from "../../../reports/protocols/gauge.ts";
 import { type BuiltWorld, buildWorld } from "../../experiment/build/world.ts";
 import { counted } from "../../experiment/explain/words.ts";
@@ -10,22 +10,22 @@ import { boardNameOf } from "./draft-mesh.ts";
 import type { MeshAnswer } from "./mesh-answers.ts";
 import type { MeshPlan } from "./mesh-plan.ts";
 
-/** Panels that are sold for such nodes, W. Own collection. */
+/** Panel ratings sold for such nodes. Our collection. */
 const PANELS_W = [0.5, 1, 2, 3, 5, 6, 10, 20, 50];
-/** Skies, each with clouds of its own. Own choice. */
+/** Independent cloud sequences. Our choice. */
 const SKIES = 24;
-/** From the first of the month before on, whose sun is as low. */
+/** Includes the preceding month, when the sun is similarly low. */
 const DAYS = 61;
-/** From this latitude on winters are dark; London's December has this clearness (see battery.solar.clearness). */
+/** From this latitude on, use London's December clearness (see battery.solar.clearness). */
 const DARK = { latitude: 45, clearness: "25 %" };
 const S_PER_DAY = 86_400;
 
-/** A current below this part of what a node draws now is worth a word. Own choice. */
+/** Power saving is mentioned if it cuts the current below this fraction. Our choice. */
 const SAVING = 0.9;
 
 /**
- * None where places are not known, or nobody needs the sun.
- * @param lives days that a full battery lasts without the sun, by the names of nodes that have one
+ * Answers whether solar power lasts; empty without geographic positions or rechargeable nodes.
+ * @param lives battery lifetime without solar power in days, by node name
  */
 export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>): readonly MeshAnswer[] {
   const { nodes, gateways, battery, system } = plan;
@@ -58,9 +58,9 @@ export function solarAnswers(plan: MeshPlan, lives: ReadonlyMap<string, number>)
 
 interface Dark {
   readonly skies: readonly BuiltWorld[];
-  /** Without the sun. */
+  /** Without solar power. */
   readonly lifeDays: number;
-  /** What the board draws if its firmware saves power, A; `undefined` where that is not known. */
+  /** Current with the firmware's power saving, if known. */
   readonly savingA: number | undefined;
 }
 
@@ -95,7 +95,7 @@ function current(amperes: number): string {
   return `${short(amperes * 1000)} mA`;
 }
 
-/** Worlds of one node with a panel of 1 W, from the month before the darkest on. */
+/** Builds single-node worlds with a 1 W panel, starting a month before the darkest. */
 function skiesOver(latitude: number, battery: MeshPlan["battery"], isDark: boolean): readonly BuiltWorld[] {
   const solar = { panel: "1 W", latitude, ...(isDark && { clearness: DARK.clearness }) };
   const text = JSON.stringify({

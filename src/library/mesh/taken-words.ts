@@ -1,4 +1,4 @@
-/** What a mesh was taken for, in words: where readings arrive, and which links count. */
+/** Describes the assumptions made about a mesh: its gateway and which links count. */
 import { count } from "../../../reports/number.ts";
 import { listed } from "../../experiment/explain/words.ts";
 import type { AdvisedMesh, LinkBasis } from "./advised-mesh.ts";
@@ -33,7 +33,7 @@ export function takenWords({ plan, ways, basis }: AdvisedMesh, namesFlags = true
   return `${mesh.kind.charAt(0).toUpperCase()}${mesh.kind.slice(1)}, with ${count(mesh.nodes.length)} nodes. Readings arrive at ${listed(gateways)}${REASONS[why]}${flag}. ${whose}${left}`;
 }
 
-/** Of a mesh that has no scenario. */
+/** Explains why a mesh has no scenario. */
 export function whyNotSimulated({ basis }: AdvisedMesh): string {
   return basis === "all"
     ? "Nothing was simulated, since most nodes are out of reach. --gateway names another gateway."

@@ -1,4 +1,4 @@
-/** The code of a module of the user's own, read without running it: its files, and the versions of the packages that it imports. */
+/** Static scan of a user module: its files and the versions of the packages it imports. */
 import { createHash } from "node:crypto";
 import { readFileSync, realpathSync, statSync } from "node:fs";
 import { createRequire, findPackageJSON, isBuiltin } from "node:module";
@@ -7,23 +7,26 @@ import { fileURLToPath } from "node:url";
 import { isModulePath } from "../../../sim/protocol/own/kind.ts";
 
 export interface ModuleCode {
-  /** By real path, the module's own first. */
+  /** By real path, entry file first. */
   readonly files: ReadonlyMap<string, Buffer>;
-  /** Of all files and versions, the same in any folder; hexadecimal. */
+  /** Hex hash of all files and versions, independent of location. */
   readonly sha256: string;
-  /** The first place that may do something else in another run: "my-gossip.ts:12 calls Math.random()". */
+  /** The first source of nondeterminism: "my-gossip.ts:12 calls Math.random()". */
   readonly unsteady: string | undefined;
 }
 
-/** What follows `from` or `import`, and what `require`, `new URL` or a made `require` is called with. One too many does no harm. */
+/** The specifier of `from`, `import`, `require`, `new URL` or `createRequire(…)(…)`. False matches are harmless. */
 const IMPORTED = /(?:\bfrom|\bimport\s*\(?|(?:\brequire|\bnew URL|\))\s*\()\s*(["'`])(.+?)\1/g;
-/** Clocks, chance without a seed, what comes after a reaction has ended, and variables that outlive a run. */
+/** Clocks, unseeded randomness, asynchronous callbacks, and module variables that outlive a run. */
 const UNSTEADY =
   /\b(?:Math\.random|Date\.now|performance\.now|process\.hrtime|random(?:Bytes|Int|UUID)|getRandomValues|set(?:Timeout|Interval|Immediate)|Promise\.\w+)\b|\bnew Date(?=\(\))|\}\s*=\s*Math\b(?!\.)|^(?:let|var) \w+/;
 const PACKAGE = /^[@\w][^:]*$/;
 const COMMENT = /^\s*(?:\/\*|\*).*|\/\/.*/;
 
-/** @param path real @throws where a file cannot be read */
+/**
+ * Scans the module at real path `path` and its imports, without running them.
+ * @throws if a file cannot be read
+ */
 export function readCode(path: string): ModuleCode {
   const files = new Map<string, Buffer>();
   const hash = createHash("sha256");
@@ -49,7 +52,7 @@ export function readCode(path: string): ModuleCode {
   return { files, sha256: hash.digest("hex"), unsteady };
 }
 
-/** The real path of an imported file, also where its ending is left out or is the compiler's; `undefined` of packages. */
+/** Resolves an import to a real path, allowing a missing or compiled extension; `undefined` for installed packages. */
 export function ownFileOf(name: string, parent: string): string | undefined {
   const path = resolve(dirname(parent), name.startsWith("file:///") ? fileURLToPath(name) : name);
   const tried = [path, path.replace(/js$/, "ts"), `${path}.ts`, ...["js", "json"].map((end) => `${path}.${end}`)];
@@ -68,12 +71,12 @@ function isFile(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 }
 
-/** Whether a real path is that of an installed package, whose version stands for its code. */
+/** Whether a real path is inside an installed package, whose version identifies its code. */
 export function isInstalled(path: string): boolean {
   return path.includes(`${sep}node_modules${sep}`);
 }
 
-/** Of a package that is linked, as in a workspace, the entries count as the user's own files. */
+/** The entry points of a linked (workspace) package count as user files. */
 function packageOf(name: string, parent: string): { readonly version: string; readonly linked: readonly string[] } {
   try {
     const file = PACKAGE.test(name) ? realpathSync(findPackageJSON(name, parent)!) : "";

@@ -1,10 +1,9 @@
-/** Errors in users' own code, by their place. */
+/** Locates errors in user code from their stack traces. */
 import { fileURLToPath } from "node:url";
 
-/** Real paths of the files of users' own code that this thread has loaded. */
+/** Real paths of the user files loaded in this thread. */
 export const ownFiles = new Set<string>();
 
-/** A place in a file. */
 export interface CodePlace {
   /** Absolute. */
   readonly file: string;
@@ -12,10 +11,10 @@ export interface CodePlace {
   readonly column: number;
 }
 
-/** A call in a stack; or, above the stack of a syntax error, the line. */
+/** A stack frame, or the location line above the stack of a syntax error. */
 const PLACE = /^(?:\s+at (?:async )?(?:[^(\n]*\()?)?((?:file:|\/|[A-Z]:\\).*?):(\d+)(?::(\d+))?\)?$/gm;
 
-/** The places that a stack names, the innermost first. */
+/** Parses a stack trace, innermost frame first. */
 export function placesIn(stack: string): readonly CodePlace[] {
   return Array.from(stack.matchAll(PLACE), ([, name, line, column = 1]) => ({
     file: name!.startsWith("file:") ? fileURLToPath(name!) : name!,
@@ -24,7 +23,7 @@ export function placesIn(stack: string): readonly CodePlace[] {
   }));
 }
 
-/** Where an error left the user's own code; `undefined` where none of it took part. */
+/** Returns the innermost frame in user code, if any. */
 export function faultIn(error: unknown): CodePlace | undefined {
   return placesIn((error as Error | undefined)?.stack ?? "").find(({ file }) => ownFiles.has(file));
 }

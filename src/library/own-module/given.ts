@@ -1,4 +1,4 @@
-/** Protocols that a program gives as objects, turned into changes of a scenario. */
+/** Converts protocol objects passed to the API into scenario overrides. */
 import { readFileSync } from "node:fs";
 import { relative, sep } from "node:path";
 import { isOwnKind, type OwnKind } from "../../../sim/protocol/own/kind.ts";
@@ -9,13 +9,13 @@ import { takeIn } from "../../scenario/own-kinds.ts";
 import { ownFiles, placesIn } from "./fault.ts";
 import { loadModule } from "./load.ts";
 
-/** By the names that they have in scenarios and results; each made by `defineProtocol`. */
+/** Results of `defineProtocol`, keyed by their names in scenarios and results. */
 export type GivenProtocols = { readonly [name: string]: OwnKind<"protocol"> };
 
 /**
- * Changes that add the protocols. An entry of that name in the scenario keeps its settings.
- * @param needsFiles whether other threads are to run them
- * @throws {QuestionError} where one is no protocol, or needs a file and has none
+ * Returns overrides that add the protocols. An existing entry of the same name keeps its settings.
+ * @param needsFiles whether worker threads must load them
+ * @throws {QuestionError} if one is not a protocol, or needs a file and has none
  */
 export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): readonly string[] {
   return Object.entries(protocols).flatMap(([name, model]) => {
@@ -24,7 +24,7 @@ export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): r
       throw new QuestionError(`protocols.${name} has to be made by defineProtocol of resonance-sim/protocol.`);
     const wrong = descriptionFault(model, `protocols.${name}`);
     if (wrong !== undefined) throw new QuestionError(`Found ${wrong.found}, expected ${wrong.expected}.`);
-    // The call of defineProtocol, and that of a function which makes protocols.
+    // The caller of defineProtocol and its caller, in case of a factory function.
     const callers = placesIn((model as OwnProtocol).definedAt)
       .slice(1, 3)
       .map(({ file }) => file);
@@ -43,7 +43,7 @@ export function changesOf(protocols: GivenProtocols = {}, needsFiles = false): r
   });
 }
 
-/** Only a file that has a default export is loaded: another may be the program itself. */
+/** Loads only files with a default export, since any other may be the main program. */
 function isDefaultOf(file: string, model: OwnKind): boolean {
   try {
     if (!/^\s*export (default\b|\{[^}]*\bas default\b)/m.test(readFileSync(file, "utf8"))) return false;

@@ -1,4 +1,4 @@
-/** Loads modules of users' own. What they import of resonance-sim is this very program, wherever they lie. */
+/** Loads user modules. Their imports of resonance-sim resolve to the running installation, wherever they are. */
 import { realpathSync, statSync } from "node:fs";
 import { createRequire, registerHooks } from "node:module";
 import { basename, parse } from "node:path";
@@ -14,10 +14,10 @@ import { isInstalled, type ModuleCode, ownFileOf, readCode } from "./code.ts";
 import { type CodePlace, faultIn, ownFiles } from "./fault.ts";
 
 const ENTRY = /^resonance-sim(?:\/(formats|models|protocol))?$/;
-/** Calls that an error lists: the user's own may lie below many of the engine's. */
+/** User frames may be below many engine frames. */
 const STACK_DEPTH = 50;
 
-/** What helps where a module does not load, by the error's code and message. */
+/** Matched against the error's code and message. */
 const CURES: readonly (readonly [RegExp, string])[] = [
   [/UNSUPPORTED_TYPESCRIPT_SYNTAX/, "Node only strips types: no enum, namespace or parameter property"],
   [/REQUIRE_ASYNC_MODULE/, "it and its imports must not use top-level await, as the main entry of resonance-sim does"],
@@ -27,21 +27,24 @@ const CURES: readonly (readonly [RegExp, string])[] = [
 
 interface Known {
   readonly code: ModuleCode;
-  /** Of its files, as they were when they were read. */
+  /** Modification times and sizes of its files when they were read. */
   readonly states: string;
   own?: Own | Fault;
 }
 
-/** By real path: a thread loads a module once. */
+/** By real path: each thread loads a module once. */
 const known = new Map<string, Known>();
 
-/** The code of a module, as this thread runs it. @throws where a file cannot be read */
+/**
+ * Returns a module's code, as loaded in this thread if it is.
+ * @throws if a file cannot be read
+ */
 export function codeOf(absolute: string): ModuleCode {
   const path = realpathSync(absolute);
   return known.get(path)?.code ?? readCode(path);
 }
 
-/** Runs a module, unless this thread has done so, and checks what it exports. */
+/** Loads a module once per thread and validates its default export. */
 export function loadModule(absolute: string): Own | Fault {
   let path: string;
   let code: ModuleCode;
@@ -91,7 +94,7 @@ function troubleOf(path: string, files: ModuleCode["files"], error: unknown): Fa
   return { found, expected: "a module that loads", ...(hint && { hint }) };
 }
 
-/** Node names no line where an import fails, only what it missed. */
+/** For a failed import, Node reports the missing name but no line. */
 function importIn(files: ModuleCode["files"], message: string): Omit<CodePlace, "column"> | undefined {
   const [, missed] = /(?:export named|find module|find package) '(?:[^']*[/\\])?([^'/\\]+)'/.exec(message) ?? [];
   if (missed === undefined) return undefined;
@@ -100,7 +103,7 @@ function importIn(files: ModuleCode["files"], message: string): Omit<CodePlace, 
   return places.find(({ line }) => line > 0);
 }
 
-/** Lets the user's files be imported as TypeScript projects write it, whatever their package.json says. */
+/** Supports the import styles of TypeScript projects in user files, regardless of their package.json. */
 function begin(): void {
   Error.stackTraceLimit = Math.max(Error.stackTraceLimit, STACK_DEPTH);
   const pathOf = (url = "") => (url.startsWith("file:") ? fileURLToPath(url) : "");
@@ -115,7 +118,7 @@ function begin(): void {
       const file = name.startsWith(".") ? ownFileOf(name, parent) : undefined;
       const found = file === undefined ? next(name, context) : { url: pathToFileURL(file).href, shortCircuit: true };
       const path = pathOf(found.url);
-      // Stored results would not depend on it.
+      // The file would be missing from the cache key of results.
       if (path !== "" && !isOfModule(path) && !isInstalled(path))
         throw new Error(`${shownPath(path)} is imported by a path that is computed: write it as plain text`);
       return found;

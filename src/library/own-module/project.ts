@@ -1,4 +1,4 @@
-/** A new project, made of an example in `scenarios/own/`. */
+/** Creates a new project from an example in `scenarios/own/`. */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -7,9 +7,9 @@ import { bundledOrSource } from "../../bundle/bundled.mjs";
 import { isBuiltIn } from "../../scenario/own-kinds.ts";
 import { FolderError } from "../result-folder.ts";
 
-/** The package's folder: two above the bundle's programs, and above this source. */
+/** Two levels up, both in the bundle and in the source tree. */
 const PACKAGE = fileURLToPath(new URL("../..", bundledOrSource("src/cli/main.ts")));
-/** As names of protocols in scenarios and of npm's packages may be. */
+/** Valid both as a protocol name and as an npm package name. */
 const NAME = /^[a-z][a-z0-9-]{0,31}$/;
 
 /** Node runs the files as they are; the compiler only checks them. */
@@ -25,10 +25,10 @@ const COMPILER = {
 };
 
 /**
- * Writes the folder, whole or not at all.
- * @param folder its last name is that of the kind
- * @returns the names of its files, the module's first
- * @throws {FolderError} where the name will not do, or the folder is there already
+ * Writes the project folder atomically.
+ * @param folder its base name names the new kind
+ * @returns the file names, the module first
+ * @throws {FolderError} if the name is invalid or the folder exists
  */
 export function writeProject(family: OwnFamily, folder: string): readonly string[] {
   const place = resolve(folder);
@@ -39,7 +39,7 @@ export function writeProject(family: OwnFamily, folder: string): readonly string
     );
   if (existsSync(place)) throw new FolderError(`${folder} already exists and was not changed. Choose another name.`);
   const example = (ending: string) => {
-    // All parts of a world share one test.
+    // Families without their own test share the board's.
     const own = join(PACKAGE, `scenarios/own/my-${family}${ending}`);
     const text = readFileSync(existsSync(own) ? own : join(PACKAGE, `scenarios/own/my-board${ending}`), "utf8");
     return [`${name}${ending}`, text.replace(new RegExp(`my-(${family}|board(?=\\.yaml))`, "g"), name)] as const;
@@ -61,7 +61,7 @@ export function writeProject(family: OwnFamily, folder: string): readonly string
   return [...files.keys()];
 }
 
-/** It uses this installation, and the Node and compiler that it is tested with. */
+/** Depends on this installation, and on the Node types and compiler that it is tested with. */
 function packageOf(name: string, place: string): object {
   const ours = JSON.parse(readFileSync(join(PACKAGE, "package.json"), "utf8"));
   const { typescript, "@types/node": nodeTypes } = ours.devDependencies ?? {};

@@ -1,7 +1,4 @@
-/**
- * The text of files that hold it packed, for those who cannot wait: a thread of its own unpacks, with libraries that are loaded only
- * there, while this one sleeps.
- */
+/** Reads compressed or archived files synchronously. A worker thread, which alone loads the libraries, unpacks while this thread blocks. */
 import { createHash } from "node:crypto";
 import { existsSync, statSync } from "node:fs";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
@@ -20,9 +17,9 @@ const PROGRAM = isSource
   : () => new URL("./unpack-worker.js", import.meta.url);
 
 export interface PackedText {
-  /** A log text where it is longer than a string can be. */
+  /** A `LogText` if too long for a string. */
   readonly text: string | LogText;
-  /** Of the file's bytes, hexadecimal; of these and the part's name where one was named. */
+  /** Hex hash of the file's bytes and of the part's name, if given. */
   readonly sha256: string;
 }
 
@@ -31,14 +28,13 @@ interface Place {
   readonly part: string | undefined;
 }
 
-/** Commands look at a file more than once: is it a mesh, is it a log? */
+/** Commands read a file several times to detect whether it is a mesh or a log. */
 let last: { readonly key: string; readonly content: PackedText } | undefined;
 
 /**
- * Reads a packed file.
- * @param written its path; behind it and "#" the file in an archive, or the sheet of a workbook
- * @returns `undefined` where there is no such file, or it is not packed
- * @throws LogError where it is broken, holds too much, or leaves open which table is meant
+ * Unpacks a file; `undefined` if it does not exist or is not packed.
+ * @param pathWithPart the path, optionally followed by "#" and an archive member or sheet
+ * @throws LogError if it is corrupt or too large, or the table is ambiguous
  */
 export function packedText(written: string): PackedText | undefined {
   const place = placeOf(written);
@@ -46,14 +42,14 @@ export function packedText(written: string): PackedText | undefined {
   const { size, mtimeMs } = statSync(place.path);
   const key = JSON.stringify([written, size, mtimeMs]);
   if (last?.key !== key) {
-    last = undefined; // two of them may be more than there is memory
+    last = undefined; // free it first: two may not fit in memory
     const text = textOf(inThread(place).map((piece) => Buffer.from(piece.buffer, piece.byteOffset, piece.length)));
     last = { key, content: { text, sha256: hashOf(place) } };
   }
   return last.content;
 }
 
-/** Names of files may hold "#", too: what is there counts. */
+/** File names may contain "#", so the file system decides where to split. */
 function placeOf(written: string): Place | undefined {
   if (existsSync(written)) return { path: written, part: undefined };
   for (let at = written.indexOf("#"); at >= 0; at = written.indexOf("#", at + 1)) {
@@ -92,7 +88,7 @@ function bytesAt(pieces: readonly Buffer[], from: number, to: number): Buffer {
   return Buffer.concat(found);
 }
 
-/** Results are kept by the content of files: tables of one file have to differ in it. */
+/** Results are cached by content hash, so tables of one file need distinct hashes. */
 function hashOf({ path, part }: Place): string {
   const sha256 = longHash(path);
   return part === undefined ? sha256 : createHash("sha256").update(`${sha256}#${part}`).digest("hex");

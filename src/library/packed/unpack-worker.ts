@@ -1,4 +1,4 @@
-/** The thread that unpacks a file while another one waits for it. */
+/** Job for the worker thread that unpacks a file while the calling thread blocks. */
 import { readFileSync } from "node:fs";
 import { createGunzip } from "node:zlib";
 import type { Compressors } from "hyparquet";
@@ -8,9 +8,9 @@ import { answerWaiting } from "../waited-thread.ts";
 
 export interface UnpackJob {
   readonly path: string;
-  /** For messages. */
+  /** For error messages. */
   readonly name: string;
-  /** Which table, where there are several. */
+  /** Selects one of several tables. */
   readonly part: string | undefined;
 }
 
@@ -18,7 +18,7 @@ export type UnpackAnswer =
   | { readonly kind: "unpacked"; readonly pieces: readonly Uint8Array<ArrayBuffer>[] }
   | { readonly kind: "refused"; readonly cause: string; readonly cure: string };
 
-/** Smaller ones come from memory that Node shares out, and cannot be handed over. */
+/** Smaller buffers come from Node's shared pool and cannot be transferred. */
 const PIECE_BYTES = 2 ** 20;
 
 await answerWaiting(answer, (given) =>

@@ -1,4 +1,4 @@
-/** What becomes of the published Proof-of-Resonance chain, over many chains that differ in their start and noise. */
+/** Monte Carlo study of the published Proof-of-Resonance chain, over random initial values and noise. */
 import { setupStream } from "../../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
 import { REFERENCE, REFERENCE_LENGTH, ResonanceChain } from "../../../sim/protocol/resonance/por/chain.ts";
@@ -7,19 +7,19 @@ import { QuestionError } from "../../experiment/explain/explain.ts";
 import { type Interval, sampleOf } from "../../experiment/statistics/interval.ts";
 import { tFactor } from "../../experiment/statistics/t-sequence.ts";
 
-/** The parameters of the published engine, under its names, and how many chains are simulated. */
+/** The published engine's parameters, under its names, and the number of chains. */
 export interface ChainQuestion {
   readonly chainLength: number;
-  /** Standard deviation of what each iteration adds to each value. */
+  /** Standard deviation of the noise added to each value per iteration. */
   readonly noiseLevel: number;
-  /** Share of the way to the mean of its neighbours and itself that a value goes in an iteration. */
+  /** Fraction by which a value moves per iteration towards the mean of itself and its neighbours. */
   readonly lockStrength: number;
   readonly iterations: number;
   readonly chains: number;
   readonly seed: string;
 }
 
-/** The published defaults; the number of chains is our own choice: they take a second. */
+/** The published defaults. The number of chains is our choice: they take a second. */
 export const CHAIN_DEFAULTS: ChainQuestion = {
   chainLength: REFERENCE_LENGTH,
   noiseLevel: REFERENCE.noise,
@@ -29,18 +29,18 @@ export const CHAIN_DEFAULTS: ChainQuestion = {
   seed: "por",
 };
 
-/** A mean over all chains, with the interval that holds that of endless many with 95 %. */
+/** A mean over all chains with its 95 % confidence interval. */
 export interface Mean extends Interval {
   readonly mean: number;
 }
 
-/** What is measured after an iteration. */
+/** Metrics after an iteration. */
 export interface ChainFigures<Figure = Mean> {
   readonly stability: Figure;
   readonly coherence: Figure;
   readonly phaseDrift: Figure;
   readonly porScore: Figure;
-  /** Mean square of how far the two ends are from where they began. */
+  /** Mean squared displacement of the chain's two ends. */
   readonly endsMovedSquared: Figure;
 }
 
@@ -48,22 +48,21 @@ export interface ChainStudy extends ChainQuestion {
   readonly first: ChainFigures;
   readonly halfway: ChainFigures;
   readonly last: ChainFigures;
-  /** By how much each figure grew in a chain, from the first iteration to the last. */
+  /** Change in each metric from the first iteration to the last. */
   readonly growth: ChainFigures;
-  /** The same from halfway on: zero for what has come to rest. */
+  /** Change over the second half; zero in steady state. */
   readonly lateGrowth: ChainFigures;
 }
 
-/** Above it, neighbours overshoot each other by more in each iteration: the factor of the fastest mode is 1 − 4s/3. */
+/** Stability limit: the fastest mode has the factor 1 − 4s/3. */
 const LARGEST_STRENGTH = 1.5;
-/** Fewer chains tell nothing with certainty. */
 const LEAST_CHAINS = 10;
-/** Some minutes of work: own choice. */
+/** A few minutes of computing. Our choice. */
 const MOST_VALUES = 1e9;
 
 /**
- * Simulates chains and measures them after the first iteration, halfway and after the last.
- * @throws QuestionError for parameters that no chain can have
+ * Simulates chains and measures them after the first iteration, halfway and at the end.
+ * @throws QuestionError for invalid parameters
  */
 export function studyChains(asked: Partial<ChainQuestion> = {}): ChainStudy {
   const question = { ...CHAIN_DEFAULTS, ...asked };
@@ -96,7 +95,7 @@ function requireSound({ chainLength, noiseLevel, lockStrength, iterations, chain
   if (typeof wrong === "string") throw new QuestionError(wrong);
 }
 
-/** The figures of one chain after the first iteration, halfway and after the last. */
+/** Returns the metrics after the first iteration, halfway and at the end. */
 function figuresOf(question: ChainQuestion, ordinal: number): readonly ChainFigures<number>[] {
   const { chainLength, noiseLevel: noise, lockStrength: strength, iterations, seed } = question;
   const next = setupStream(`${seed}/${ordinal}`, "node");

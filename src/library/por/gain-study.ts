@@ -1,8 +1,7 @@
 /**
- * PoR-Gain, what two models in turns are said to gain over one, from the files of answers that the published runners write.
- *
- * Source of formats and formulas: SemeAIPletinnya/proof-of-resonance-online, benchmarks/runners/. Its scores look at the
- * number of turns and the lengths of texts only, and say of themselves that they are placeholders.
+ * Computes PoR-Gain, the claimed gain of two alternating models over one, from the published runners' answer files.
+ * Source of formats and formulas: SemeAIPletinnya/proof-of-resonance-online, benchmarks/runners/. Its scores depend only on turn counts and
+ * text lengths, and are marked there as placeholders.
  */
 
 import { SCORE_WEIGHTS } from "../../../sim/protocol/resonance/por/chain-metrics.ts";
@@ -27,7 +26,7 @@ export interface Turn {
   readonly b_output: string;
 }
 
-/** What `evaluate_por_score.py` makes of a task. All scores are in [0, 1]. */
+/** A task's scores as in `evaluate_por_score.py`, all in [0, 1]. */
 export interface TaskGain {
   readonly task: string;
   readonly soloScore: number;
@@ -35,7 +34,7 @@ export interface TaskGain {
   readonly harmonicScore: number;
   readonly driftScore: number;
   readonly porTotal: number;
-  /** By how much the task's score exceeds the solo score, as a share of that; 0 where that is 0. */
+  /** Relative gain of the task score over the solo score; 0 if that is 0. */
   readonly porGain: number;
 }
 
@@ -43,13 +42,13 @@ export interface GainStudy {
   readonly tasks: readonly TaskGain[];
   readonly meanGain: number;
   readonly meanTotal: number;
-  /** The same if all texts in the turns were empty: what the formula takes from them. */
+  /** The same with all texts empty, to show how much they contribute. */
   readonly withoutTexts: { readonly meanGain: number; readonly meanTotal: number };
 }
 
 /**
- * Scores the answers of two models in turns against those of one.
- * @throws QuestionError where a task was not solved alone, or has no turns
+ * Scores the answers of two alternating models against those of one.
+ * @throws QuestionError if a task has no solo answer or no turns
  */
 export function studyGain(solo: readonly SoloAnswer[], inTurns: readonly TurnsAnswer[]): GainStudy {
   if (inTurns.length === 0) throw new QuestionError("There are no answers in turns. Give at least one task.");
@@ -82,7 +81,7 @@ function gainOf(task: string, soloScore: number | undefined, turns: readonly Tur
   };
 }
 
-/** The published “semantic distance”: by how many characters the texts differ in length, in hundreds. */
+/** The published “semantic distance”: the difference in length, in hundreds of characters. */
 function distance(one: string, other: string): number {
   return Math.abs([...one].length - [...other].length) / 100;
 }

@@ -1,4 +1,4 @@
-/** Reads the files of `resonance por`: a pair of vectors, and answers of models. */
+/** Reads the input files of `resonance por`: vector pairs and model answers. */
 import { QuestionError } from "../../experiment/explain/explain.ts";
 import { openLog } from "../open-log.ts";
 import { unlessFailing } from "../unless-failing.ts";
@@ -6,9 +6,8 @@ import type { SoloAnswer, Turn, TurnsAnswer } from "./gain-study.ts";
 import type { VectorPair } from "./vector-study.ts";
 
 /**
- * Two vectors, each on a line of numbers between commas, semicolons or spaces (as `numpy.savetxt` writes them), or both in a
- * JSON array.
- * @throws QuestionError for anything else, LogError where there is no such file
+ * Reads two vectors: one per line, separated by commas, semicolons or spaces (`numpy.savetxt`), or a JSON array.
+ * @throws QuestionError if invalid, LogError if the file is missing
  */
 export function readVectors(path: string): VectorPair {
   const text = wholeText(path, "a file with two vectors").trim();
@@ -27,12 +26,18 @@ export function readVectors(path: string): VectorPair {
   return [rows[0], rows[1]];
 }
 
-/** @throws QuestionError for lines that are no solo answers, LogError where there is no such file */
+/**
+ * Reads the output of `run_solo.py`.
+ * @throws QuestionError if invalid, LogError if the file is missing
+ */
 export function readSolo(path: string): readonly SoloAnswer[] {
   return linesOf(path, isSolo, "a task_id, and a task_score from 0 to 1");
 }
 
-/** @throws QuestionError for lines that are no answers in turns, LogError where there is no such file */
+/**
+ * Reads the output of `run_resonance_two_model.py`.
+ * @throws QuestionError if invalid, LogError if the file is missing
+ */
 export function readTurns(path: string): readonly TurnsAnswer[] {
   return linesOf(path, isInTurns, "a task_id, and turns with input, a_output and b_output");
 }

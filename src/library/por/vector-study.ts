@@ -1,4 +1,4 @@
-/** Whether two vectors that approach each other by the published rule tell if they belong together. */
+/** Tests whether the published convergence rule distinguishes related from unrelated pairs of vectors. */
 import { setupStream } from "../../../sim/base/chance.ts";
 import { normalFromUniforms } from "../../../sim/base/maths.ts";
 import { resonate } from "../../../sim/protocol/resonance/por/two-vector.ts";
@@ -7,19 +7,19 @@ import { QuestionError } from "../../experiment/explain/explain.ts";
 export type VectorPair = readonly [first: readonly number[], second: readonly number[]];
 
 export interface VectorQuestion {
-  /** Left out: related pairs are drawn. */
+  /** Default: random related pairs. */
   readonly pair?: VectorPair;
-  /** Of drawn vectors. */
+  /** Dimensions of the random vectors. */
   readonly dimensions: number;
-  /** Share of their difference by which each goes towards the other in a step. */
+  /** Fraction of the difference by which each vector moves towards the other per step. */
   readonly alpha: number;
   readonly steps: number;
-  /** How many unrelated pairs are compared with, and how many related ones are drawn. */
+  /** Number of unrelated pairs, and of random related ones. */
   readonly pairs: number;
   readonly seed: string;
 }
 
-/** `alpha` and `steps` are the published defaults, 512 components those of the published encoder, CLIP ViT-B/32. */
+/** `alpha` and `steps` are the published defaults; the published encoder, CLIP ViT-B/32, has 512 dimensions. */
 export const VECTOR_DEFAULTS: VectorQuestion = { dimensions: 512, alpha: 0.1, steps: 150, pairs: 100, seed: "por" };
 
 export interface Range {
@@ -27,11 +27,11 @@ export interface Range {
   readonly highest: number;
 }
 
-/** Of some pairs: their coherence, the cosine of the angle between the two, and what is left of the distance. */
+/** Coherence (cosine similarity) and remaining distance over a set of pairs. */
 export interface Approach {
   readonly coherenceBefore: Range;
   readonly coherenceAfter: Range;
-  /** The distance after all steps, as a share of the first one. */
+  /** Final distance as a fraction of the initial one. */
   readonly distanceLeft: Range;
 }
 
@@ -39,18 +39,18 @@ export interface VectorStudy extends Omit<VectorQuestion, "pair" | "pairs"> {
   /** Whether the related pair was given. */
   readonly isGiven: boolean;
   readonly related: Approach;
-  /** The same vectors, the components of each second one in a random order. */
+  /** The same pairs with the components of the second vector shuffled. */
   readonly unrelated: Approach;
 }
 
-/** The cosine between drawn vectors that are related. Own choice: nearly the same. */
+/** Our choice: nearly identical. */
 const RELATED = 0.9;
-/** Own choice: some seconds of work. */
+/** A few seconds of computing. Our choice. */
 const MOST_VALUES = 1e9;
 
 /**
- * Lets related and unrelated pairs approach each other.
- * @throws QuestionError for parameters or vectors that cannot be used
+ * Applies the rule to related and unrelated pairs.
+ * @throws QuestionError for invalid parameters or vectors
  */
 export function studyVectors(asked: Partial<VectorQuestion> = {}): VectorStudy {
   const question = { ...VECTOR_DEFAULTS, ...asked };
@@ -104,7 +104,7 @@ function drawnPair(dimensions: number, next: () => number): VectorPair {
   return [first, first.map((value) => RELATED * value + rest * normal())];
 }
 
-/** In a random order (R. Durstenfeld, CACM 7, 1964). */
+/** R. Durstenfeld, CACM 7, 1964. */
 function shuffled(values: readonly number[], next: () => number): readonly number[] {
   const mixed = [...values];
   for (let last = mixed.length - 1; last > 0; last--) {
@@ -132,7 +132,7 @@ function rangeOf(values: readonly number[]): Range {
   return { lowest: Math.min(...values), highest: Math.max(...values) };
 }
 
-/** 0 where one has no direction: opposite vectors may meet at the origin. */
+/** Returns 0 for a zero vector: opposite vectors may meet at the origin. */
 function cosine(a: ArrayLike<number>, b: ArrayLike<number>): number {
   let dot = 0;
   let squareA = 0;

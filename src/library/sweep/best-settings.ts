@@ -1,9 +1,11 @@
-/** The settings that a study found best, as changes to its scenario. */
 import type { Summary } from "../../../reports/protocols/summary.ts";
 import type { Parameters } from "../../scenario/sweep/axis.ts";
 import { assignmentOf } from "../../scenario/sweep/written.ts";
 
-/** Each protocol at its best setting, as after `--set`; what they share is as the best of all has it. @param best the best first */
+/**
+ * Returns `--set` overrides that give each protocol its best setting. For shared settings the overall best wins.
+ * @param best best first
+ */
 export function bestSettings(best: readonly Summary[]): readonly string[] {
   const chosen = best.toReversed().map(({ arm }) => ({ ...arm.circumstances, ...arm.choices }));
   const settings: Parameters = Object.assign({}, ...chosen);

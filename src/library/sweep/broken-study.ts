@@ -1,4 +1,4 @@
-/** What happens to the best protocols of a study if something breaks: a few of its worlds again, with common faults. */
+/** Reruns a study's best protocols on a few seeds with common faults injected. */
 import { join } from "node:path";
 import type { Summary } from "../../../reports/protocols/summary.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
@@ -16,19 +16,18 @@ import type { SweepOptions } from "./outcome.ts";
 import { planOf, type StudyRequest } from "./plan.ts";
 import { sweep } from "./sweep.ts";
 
-/** Most worlds for each fault: own choice, since a fault strikes many times in each. */
+/** Per fault. Our choice: a fault strikes many times in each run. */
 const WORLDS_MAX = 3;
 
 export interface BrokenStudyOptions extends Pick<SweepOptions, "workers" | "onProgress" | "onFailure" | "signal"> {
-  /** Of the study; the further results go into a folder within it. */
+  /** The study's folder; fault results go into a subfolder. */
   readonly folder: string;
-  /** Hash of the simulation's code. */
+  /** Hash of the simulator's code. */
   readonly code: string;
 }
 
 /**
- * @param view of the study; of several sets of circumstances, the first counts
- * @returns `undefined` where nothing has a result
+ * Runs the fault study for the first factor combination; `undefined` if it has no results.
  * @throws {ScenarioError | SweepStoreError}
  */
 export async function brokenStudy(
@@ -43,7 +42,7 @@ export async function brokenStudy(
     return { ...request, flip: false, set: [...singleValued(request.set), ...bestSettings(all)] };
   };
   const seeds = Math.min(WORLDS_MAX, study.seeds.length);
-  // Worlds that the scenario names are all simulated: a number would replace them.
+  // Seeds listed in the scenario are all run, since a count would replace them.
   const isNumbered = planOf({ ...calmWith(best), seeds }).seeds.every((seed) => study.seeds.includes(seed));
   const { opened } = planOf(calmWith(best));
   const { world } = buildWorld(opened.scenario, opened.text);
@@ -67,7 +66,7 @@ export async function brokenStudy(
   return { ...told, protocols: best.map((one) => ({ id: one.arm.id, label: one.label, harms: harms.get(one)! })) };
 }
 
-/** Protocols in groups that can run in one world: what they chose of it is the same. */
+/** Groups protocols whose tuned parameters do not conflict, so that they can share a run. */
 function alikeIn(protocols: readonly Summary[]): readonly (readonly Summary[])[] {
   if (protocols.length === 0) return [];
   const shared: { [path: string]: Written } = {};

@@ -1,4 +1,4 @@
-/** Sweeps of scenarios that the program drafted, for meshes and clusters. */
+/** Options for sweeping a generated mesh or cluster scenario. */
 import { join } from "node:path";
 import type { Study } from "../../experiment/sweep/study.ts";
 import { writeOwn } from "../own-files.ts";
@@ -6,13 +6,13 @@ import { SCENARIO_FILE, type SweepOptions, sweep } from "./sweep.ts";
 
 export interface DraftedRuns extends SweepOptions {
   readonly folder: string;
-  /** The identity of the simulation's code. */
+  /** Hash of the simulator's code. */
   readonly code: string;
 }
 
 /**
- * Writes a scenario that the program drafted into a folder, and sweeps it there.
- * @param place the scenario's file and the folder of its results, within the folder
+ * Writes a generated scenario into a folder and sweeps it there. The last argument gives the scenario file and results folder, relative to
+ * that folder.
  */
 export async function sweepDrafted(
   scenario: string,

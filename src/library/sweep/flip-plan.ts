@@ -1,4 +1,4 @@
-/** Adds to a study what would turn its verdict: the same cells again for each value of a setting that is varied alone. */
+/** Plans the one-at-a-time sensitivity analysis of `--flip`, which repeats a study's cells for each value of each varied setting. */
 import { build } from "../../experiment/build/build.ts";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import type { PlannedFlip } from "../../experiment/sweep/flip/read-flip.ts";
@@ -8,26 +8,28 @@ import type { Parameters, SweptAxis } from "../../scenario/sweep/axis.ts";
 import { ScenarioError } from "../load-scenario.ts";
 import type { Opened, OpenedScenario } from "../scenario-file.ts";
 
-/** What is varied alone. */
 export interface FlipPlan {
   readonly planned: PlannedFlip;
-  /** For each step: what it changes, and the settings as they are listed; the scenario's own first. */
+  /** Each step's overrides and displayed settings, the unchanged scenario first. */
   readonly steps: readonly { readonly changes: Parameters; readonly listed: Parameters }[];
-  /** Sentences on values that cannot be tried. */
+  /** Notes on values that cannot be tried. */
   readonly notes: readonly string[];
 }
 
-/** A study without what is varied alone. */
+/** The study without `--flip`. */
 interface Base {
   readonly file: string;
   readonly axes: readonly SweptAxis[];
   readonly opened: OpenedScenario;
   readonly cells: number;
-  /** The first cell with changes. */
+  /** Opens the first cell with overrides. */
   readonly open: (changes: Parameters) => Opened;
 }
 
-/** @throws {ScenarioError} where circumstances are swept, so that there is not one verdict to turn, or nothing can be varied */
+/**
+ * Plans the additional cells.
+ * @throws {ScenarioError} if factors are already swept, or nothing can be varied
+ */
 export function flipPlanOf({ file, axes, opened, cells, open }: Base): FlipPlan {
   const place = { file, line: undefined, column: undefined };
   const swept = axes.find(({ isChoice }) => !isChoice);
@@ -67,7 +69,7 @@ export function flipPlanOf({ file, axes, opened, cells, open }: Base): FlipPlan 
   return { planned: { cells, ranges: planned }, steps, notes };
 }
 
-/** Why there is no such world. */
+/** Why the world cannot be built; `undefined` if it can. */
 function obstacleTo(opened: Opened): string | undefined {
   if (!opened.ok) return reasonOf(opened.problems[0]!);
   try {

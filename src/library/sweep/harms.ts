@@ -1,11 +1,14 @@
-/** What faults do to a protocol: its worlds without them, beside the same worlds with each. */
+/** Compares a protocol's runs with and without each injected fault, on the same seeds. */
 import type { Summary } from "../../../reports/protocols/summary.ts";
 import type { CommonFault } from "../../experiment/common-faults/faults.ts";
 import type { HarmedProtocol } from "../../experiment/common-faults/told.ts";
 import type { Arm, Study } from "../../experiment/sweep/study.ts";
 import { harmOf } from "../../verdict/harm.ts";
 
-/** What each fault does to a protocol. @param struck has its worlds again, with each of the faults */
+/**
+ * Computes the impact of each fault on a protocol.
+ * @param faulted the study repeated with each fault
+ */
 export function harmsTo(
   one: Summary,
   faults: readonly CommonFault[],
@@ -21,13 +24,12 @@ export function harmsTo(
   return Object.fromEntries(harms);
 }
 
-/** The arm of a protocol with the fault at this place. */
 function armWith({ arms, axes }: Study, { arm }: Summary, place: number): Arm | undefined {
   const written = axes.find(({ paths }) => paths[0] === "faults")?.steps[place]?.[0];
   return arms.find(({ protocol, circumstances }) => protocol === arm.protocol && circumstances.faults === written);
 }
 
-/** What an arm came to in the worlds of another study. */
+/** An arm's results for the seeds of another study. */
 function inWorldsOf({ arm }: Summary, own: Study, { seeds }: Study): Pick<Arm, "worlds" | "fates"> {
   const places = seeds.map((seed) => own.seeds.indexOf(seed));
   return {

@@ -1,4 +1,4 @@
-/** What a study has beside its results: words, what is varied, and the command that repeats it. */
+/** Builds and stores a study's metadata: title, axes, seeds and the command that reproduces it. */
 import { referencesIn } from "../../experiment/references.ts";
 import { canonical } from "../../experiment/sweep/canonical.ts";
 import { STUDY } from "../../experiment/sweep/planned.ts";
@@ -16,14 +16,13 @@ import { shownPath, withShownPaths } from "../shown-path.ts";
 import type { StudyPlan, StudyRequest } from "./plan.ts";
 import type { WorldFacts } from "./port.ts";
 
-/** What is known of a study beside its plan. */
 interface Known {
   readonly facts: ReturnType<typeof worldIn>;
   readonly code: string;
   readonly request: StudyRequest;
 }
 
-/** What a study over these seeds has beside its results. */
+/** Builds the header of a study over these seeds. */
 export function headerOf(
   { opened, varied, flip }: StudyPlan,
   seeds: readonly string[],
@@ -58,13 +57,16 @@ export function noteHeader(store: SweepStore, header: StudyHeader): void {
   store.note(STUDY, sealed(JSON.stringify(header)));
 }
 
-/** What was noted last; `undefined` where no sweep has begun. @throws {SweepStoreError} where it is damaged */
+/**
+ * Loads the latest header; `undefined` if no sweep has started.
+ * @throws {SweepStoreError} if it is corrupt
+ */
 export function headerIn(store: SweepStore): StudyHeader | undefined {
   const text = store.about(STUDY);
   return text === undefined ? undefined : (JSON.parse(unsealed(text, store.path)) as StudyHeader);
 }
 
-/** The clock by which a log tells its times. */
+/** The UTC offsets of a log's timestamps. */
 function clockOf(sensor: object): Pick<StudyHeader, "clock"> {
   const { format } = sensor as { readonly format?: { readonly zone?: readonly string[] } };
   if (format?.zone === undefined) return {};
@@ -75,19 +77,19 @@ function clockOf(sensor: object): Pick<StudyHeader, "clock"> {
   return { clock };
 }
 
-/** What a reader must know of the study's first world. */
+/** Loads the size, duration, warnings and assumptions of the study's first run. */
 export function worldIn(
   store: SweepStore,
 ): Pick<StudyHeader, "nodes" | "durationS" | "warmupS" | "warnings" | "assumptions"> {
   return factsOf((factsIn(store) ?? {}) as Partial<WorldFacts>);
 }
 
-/** The same from the facts of one simulation. */
+/** Picks the header's fields from one run's metadata. */
 export function factsOf({ nodes = 0, durationS = 0, warmupS, warnings = [], assumptions = [] }: Partial<WorldFacts>) {
   return { nodes, durationS, ...(warmupS !== undefined && { warmupS }), warnings, assumptions };
 }
 
-/** What the command line changed for all runs. */
+/** Command-line overrides that apply to all runs. */
 function changesIn({ set }: StudyRequest, { files }: StudyPlan["opened"]): Pick<StudyHeader, "set"> {
   const absolute = files.map((one) => one.absolute);
   const changes = singleValued(set).map((one) => withShownPaths(one, absolute));
@@ -101,7 +103,7 @@ export function sweepCommand(file: string): string {
   return `npx resonance sweep ${quoted(shownPath(file))}`;
 }
 
-/** What repeats a study, for a shell. */
+/** The shell command that reproduces a study. */
 function commandOf({ file, seed, set, flip }: StudyRequest, seeds: number, { files }: StudyPlan["opened"]): string {
   const absolute = files.map((one) => one.absolute);
   const changes = set.flatMap((one) => ["--set", quoted(withShownPaths(one, absolute))]);
@@ -110,14 +112,16 @@ function commandOf({ file, seed, set, flip }: StudyRequest, seeds: number, { fil
   return [sweepCommand(file), ...first, ...changes, "--seeds", seeds, ...more].join(" ");
 }
 
-// Which protocols of a scenario differ in nothing but silence: one sends every reading, the other only changes.
 
-/** Kinds that send only changes, each with the kind that is the same and sends every reading. */
+/** Maps each report-on-change kind to its counterpart that sends every reading. */
 const LOUD_KINDS: { readonly [kind: string]: string } = { "mqtt-deadband": "mqtt", deadband: "send-all" };
 
 type Protocols = { readonly [name: string]: { readonly kind: string } };
 
-/** All such pairs, in the order of the scenario. @param protocols resolved, every default filled in */
+/**
+ * Finds pairs of protocols that differ only in a deadband, in scenario order.
+ * @param protocols with all defaults filled in
+ */
 export function silencePairsIn(protocols: Protocols): readonly SilencePair[] {
   const all = Object.entries(protocols).map(([name, settings]) => {
     const { kind, delta, ...others } = settings as { readonly kind: string; readonly delta?: number };

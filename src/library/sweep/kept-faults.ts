@@ -1,16 +1,16 @@
-/** What common faults do to the best protocols of a study, beside the results that it rests on, so that their page can be drawn again. */
+/** Stores the summary of a fault study, so that the results page can be redrawn. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { StudyView } from "../../../reports/study/view.ts";
 import type { FaultsTold } from "../../experiment/common-faults/told.ts";
 import { writeOwn } from "../own-files.ts";
 
-/** Within the folder of a study: results with faults, and what they came to. */
+/** Subfolder of a study for fault results and their summary. */
 export const FAULTS_FOLDER = "faults";
 const FILE = "broken.json";
 
 interface KeptFaults {
-  /** Hash of the code that simulated them. */
+  /** Hash of the simulator's code. */
   readonly code: string;
   readonly broken: FaultsTold;
 }
@@ -19,7 +19,7 @@ export function keepFaults(folder: string, kept: KeptFaults): void {
   writeOwn(join(folder, FAULTS_FOLDER), { [FILE]: `${JSON.stringify(kept, undefined, 2)}\n` });
 }
 
-/** What a folder tells of the protocols of this view; `undefined` where others are the best by now, or by other code. */
+/** Loads the summary; `undefined` if it is missing, or the best protocols or the code have changed. */
 export function faultsIn(folder: string, { study, sites }: Pick<StudyView, "study" | "sites">): FaultsTold | undefined {
   const file = join(folder, FAULTS_FOLDER, FILE);
   if (!existsSync(file)) return undefined;

@@ -1,4 +1,4 @@
-/** Joins the folders of a sweep's shards into one that is as if everything had been run in it. */
+/** Merges the folders of a sweep's shards into one, as if the sweep had run there. */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Gaps, gapsIn, PARTS } from "../../experiment/sweep/gaps.ts";
@@ -13,9 +13,8 @@ import { copyFiles, differingFiles } from "./named-files.ts";
 import { resultsIn } from "./stored-study.ts";
 import { SCENARIO_FILE, STUDY_FILES } from "./study-files.ts";
 
-/** What joining has come to. */
 export interface Merged {
-  /** Results that differ though all that determines them is the same, by the folder in which that was met. */
+  /** Results that differ despite identical inputs, with the folder where each was found. */
   readonly differences: readonly (Difference & { readonly folder: string })[];
   readonly counts: Counts;
   readonly gaps: Gaps;
@@ -28,8 +27,8 @@ interface Part {
 }
 
 /**
- * Adds the results of folders to another, which is made where there is none: all of them, or nothing.
- * @throws {SweepStoreError} where folders hold different studies, or results of different code
+ * Atomically adds the results of `folders` to `out`, creating it if necessary.
+ * @throws {SweepStoreError} if the folders hold different studies or come from different code
  */
 export async function merge(out: string, folders: readonly string[]): Promise<Merged> {
   const parts: Part[] = [];
@@ -54,7 +53,7 @@ export async function merge(out: string, folders: readonly string[]): Promise<Me
 async function partIn(folder: string): Promise<Part> {
   const store = await resultsIn(folder);
   const planned = plannedIn(store);
-  // Both are there before the first result.
+  // Both are written before the first result.
   if (planned !== undefined && store.about(STUDY) !== undefined) return { folder, store, planned };
   store.close();
   throw new SweepStoreError(`${folder} holds no results yet: run the sweep of this shard again.`);
@@ -77,7 +76,7 @@ function refuseUnlike(one: Part, other: Part): void {
     );
 }
 
-/** What is there already has to belong to the same study. */
+/** Existing results must belong to the same study. */
 async function checkTarget(out: string, first: Part): Promise<void> {
   const store = await SweepStore.open(join(out, RESULTS_FILE));
   try {
@@ -114,7 +113,7 @@ async function mergeInto(out: string, first: Part, parts: readonly Part[]): Prom
   }
 }
 
-/** Of shards that were asked for different numbers of seeds, the study is that with most. */
+/** If shards have different seed counts, the header with the most seeds wins. */
 function noteLarger(into: SweepStore, from: SweepStore): void {
   const [old, other] = [into, from].map(headerIn);
   if (other !== undefined && other.seeds.length > (old?.seeds.length ?? 0)) noteHeader(into, other);

@@ -1,13 +1,13 @@
-/** Finds worlds in which a protocol missed an alarm, so that a table can lead to a film of it. */
+/** Finds a run with a missed alarm, so that a table can link to its animation. */
 import type { PageScene } from "../../../reports/page/simulator.ts";
 import type { Summary } from "../../../reports/protocols/summary.ts";
 import { missesOf } from "../../verdict/misses.ts";
 import { bestSettings } from "./best-settings.ts";
 
 /**
- * The first world in which a protocol missed alarms, with one beside it that missed fewer there, if any did.
- * @param all the best first @param seeds of the worlds
- * @returns `undefined` where it missed none
+ * Finds the first seed on which a protocol missed alarms, paired with a protocol that missed fewer, if any.
+ * @param all best first
+ * @returns `undefined` if it missed none
  */
 export function missedWorld(one: Summary, all: readonly Summary[], seeds: readonly string[]): PageScene | undefined {
   const place = one.arm.worlds.findIndex((_, world) => missedIn(one, world) > 0);
@@ -24,7 +24,7 @@ export function missedWorld(one: Summary, all: readonly Summary[], seeds: readon
   };
 }
 
-/** Alarms missed in a world; of one that was not simulated, none is known. */
+/** 0 for a seed that was not simulated. */
 function missedIn({ arm }: Summary, place: number): number {
   const world = arm.worlds[place];
   return (world && missesOf(world)?.missed) ?? 0;

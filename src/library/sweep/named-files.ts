@@ -1,20 +1,19 @@
 /**
- * The files that the scenarios of a plan name. Their content is part of what results are kept under, so a plan holds only while
- * they are where and what they were. They are kept by their names from the scenario's folder: a folder of results tells nothing of
- * the machine that wrote it, and may move with them.
+ * Tracks the input files of a sweep. Their content is part of each result's cache key, so a plan is valid only while they are unchanged.
+ * Names are relative to the scenario's folder, so that results are portable.
  */
 import { dirname, relative, resolve, sep } from "node:path";
 import type { PlannedCell, SweepStore } from "../../experiment/sweep/store.ts";
 import { type ReadFile, readNamed } from "../scenario-file.ts";
 
-/** Under which name a store notes them. */
+/** Key in the store's metadata. */
 const FILES = "files";
 
-/** Name, from the scenario's folder → hash of the content. */
+/** Content hash by name relative to the scenario's folder. */
 export type FileHashes = { readonly [name: string]: string };
 
 interface Noted {
-  /** From where names are to be understood: "" for the scenario's folder. The first versions named that, and files, by whole paths. */
+  /** Base of the names: "" for the scenario's folder. Early versions stored absolute paths. */
   readonly directory: string;
   readonly hashes: FileHashes;
 }
@@ -31,14 +30,14 @@ export class NamedFiles {
     this.readNew = readNew;
   }
 
-  /** Reads each file once, however many combinations name it. */
+  /** Reads each file once, however many cells use it. */
   readonly read: ReadFile = (absolute) => {
     const content = this.known.get(absolute) ?? this.readNew(absolute);
     this.known.set(absolute, content);
     return content;
   };
 
-  /** Those read so far. */
+  /** Hashes of the files read so far. */
   get hashes(): FileHashes {
     const read = [...this.known].flatMap(([path, content]) =>
       "sha256" in content ? [[this.nameOf(path), content.sha256]] : [],
@@ -46,12 +45,11 @@ export class NamedFiles {
     return Object.fromEntries(read);
   }
 
-  /** What a file is called in what is kept. */
   nameOf(absolute: string): string {
     return nameFrom(this.directory, absolute);
   }
 
-  /** What has become of the files of a store's plan; `moved` also where nothing is known of them. */
+  /** Compares the files with those of a store's plan; `moved` also if none were recorded. */
   since(store: SweepStore): "same" | "moved" | "changed" {
     const text = store.about(FILES);
     if (text === undefined) return "moved";
@@ -68,8 +66,8 @@ export class NamedFiles {
   }
 
   /**
-   * The cells, after the worlds and arms that a store knows were told where their files are now.
-   * @param isAnew whether all that they say is to be written again, since it was damaged
+   * Yields the cells after updating the file paths in their stored worlds and arms.
+   * @param rewriteAll rewrite the settings even without input files, to repair corruption
    */
   *placedIn(store: SweepStore, cells: Iterable<PlannedCell>, isAnew: boolean): Generator<PlannedCell> {
     const worldIn = store.statement("UPDATE worlds SET settings = ? WHERE id = ?");
@@ -87,7 +85,7 @@ export class NamedFiles {
   }
 }
 
-/** Files that both stores were simulated with, but with different content: as their scenario names them. */
+/** Names the files whose content differs between two stores. */
 export function differingFiles(a: SweepStore, b: SweepStore): readonly string[] {
   const [here, there] = [a, b].map(notedIn);
   if (here === undefined || there === undefined) return [];
@@ -97,7 +95,7 @@ export function differingFiles(a: SweepStore, b: SweepStore): readonly string[] 
   });
 }
 
-/** Gives a store the files of another's plan. */
+/** Copies the record of input files to another store. */
 export function copyFiles(into: SweepStore, from: SweepStore): void {
   const text = from.about(FILES);
   if (text !== undefined) into.note(FILES, text);
@@ -112,7 +110,7 @@ export function notedIn(store: SweepStore): FileHashes | undefined {
   return Object.fromEntries(Object.entries(hashes).map(([path, sha256]) => [nameFrom(directory, path), sha256]));
 }
 
-/** The same on every system. On another drive of Windows, a file keeps its whole path. */
+/** Uses "/" on every system. A file on another Windows drive keeps its absolute path. */
 function nameFrom(directory: string, absolute: string): string {
   return relative(directory, absolute).split(sep).join("/");
 }

@@ -1,52 +1,44 @@
-/** What callers ask of a sweep, and what it tells them. */
+/** Options, progress callbacks and outcome of a sweep. */
 import type { Counts } from "../../experiment/sweep/store.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import type { IdleThreads } from "./pool.ts";
 import type { SweepProgress } from "./progress.ts";
 
-/** What a caller may ask of a sweep beside what it varies. */
 export interface SweepOptions {
-  /** Threads that simulate; left out: one for each core. */
+  /** Number of worker threads. Default: one per core. */
   readonly workers?: number;
-  /** Has threads of earlier sweeps, and keeps those of this one; left out: threads end with the sweep. */
+  /** Reuses threads across sweeps. Default: threads end with the sweep. */
   readonly threads?: IdleThreads;
-  /** Asked now and then with all results so far: who leads, in words. */
+  /** Called periodically with the results so far; describes the leading protocol. */
   readonly leaderOf?: (study: Study) => string | undefined;
-  /**
-   * Told what the first seed says until it is complete, after each of its simulations; once it has made something of that and
-   * returns `true`, no more.
-   */
+  /** Called after each simulation of the first seed until that seed is complete or the callback returns `true`. */
   readonly onFirst?: (study: Study) => boolean;
-  /** Asked after each seed with the results up to it: whether they are enough. Left out: all seeds are run. */
+  /** Stopping rule, called after each seed. Default: run all seeds. */
   readonly isEnough?: (study: Study) => boolean;
-  /**
-   * Asked after each seed: the ids of arms that need no further worlds, since in each of at least so many they were clearly beaten.
-   * Left out: all get all.
-   */
+  /** Elimination rule, called after each seed: ids of the arms clearly beaten on at least `worlds` seeds. Default: none. */
   readonly beatenIn?: (study: Study, worlds: number) => ReadonlySet<string>;
-  /** Only the part with this number, from 1 on, of so many. */
+  /** Runs only this shard; `part` starts at 1. */
   readonly shard?: { readonly part: number; readonly of: number };
   readonly onProgress?: (progress: SweepProgress) => void;
-  /** Is told before anything is simulated what the plan means for the folder: the notes of the outcome. */
+  /** Receives the outcome's notes before anything is simulated. */
   readonly onNotes?: (notes: readonly string[]) => void;
-  /** Called at once for each simulation that failed. */
+  /** Called as soon as a simulation fails. */
   readonly onFailure?: (sentence: string) => void;
-  /** Ends the sweep: what is finished is kept. */
+  /** Aborts the sweep; finished results are kept. */
   readonly signal?: AbortSignal;
 }
 
-/** What a sweep has come to. */
 export interface SweepOutcome {
   readonly study: Study;
   readonly counts: Counts;
-  /** Simulations done this time; the others had a result already. */
+  /** Simulations run this time; the rest were cached. */
   readonly simulated: number;
-  /** Whether it was ended before its time. */
+  /** Whether the sweep was aborted. */
   readonly isCut: boolean;
-  /** Sentences about the plan: what changed since the folder was last used, values that count once. */
+  /** Notes on the plan: changes since the folder was last used, duplicate values. */
   readonly notes: readonly string[];
-  /** The most memory that a worker held, bytes; 0 where nothing was simulated. */
+  /** Peak memory of one worker; 0 if nothing was simulated. */
   readonly workerMemoryBytes: number;
-  /** Why the folder does not say yet over which seeds the verdict is, though all results are in it; mostly left out. */
+  /** Error message if all results were stored but the final list of seeds could not be. */
   readonly unwritten?: string;
 }

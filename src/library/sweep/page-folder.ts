@@ -1,12 +1,12 @@
-/** The page of a study, in the folder of its results. */
+/** Writes a report page into a folder without overwriting user files. */
 import { readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { replaceFile } from "../make-folder.ts";
 import { FolderError } from "../result-folder.ts";
 
 /**
- * Refuses a folder in which a page would take the place of somebody's file.
- * @param own what an earlier page left there
+ * Rejects a folder that holds anything but an earlier page.
+ * @param pageFiles the files of a page
  * @throws {FolderError}
  */
 export function requireFreeFor(own: readonly string[], folder: string): void {
@@ -22,7 +22,7 @@ export function requireFreeFor(own: readonly string[], folder: string): void {
   throw new FolderError(`The page cannot go to ${folder}: it holds other files (${foreign.slice(0, 3).join(", ")}).`);
 }
 
-/** Writes files, each whole: an older page stands until the new one does. */
+/** Replaces each file atomically. */
 export function writePage(folder: string, files: { readonly [path: string]: string | Uint8Array }): void {
   for (const [path, content] of Object.entries(files)) replaceFile(join(folder, path), content);
 }

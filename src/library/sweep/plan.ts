@@ -1,4 +1,4 @@
-/** From a scenario with `sweep` and `repeat` to the plan of a study. */
+/** Expands a scenario with `sweep` and `repeat` into the plan of a study. */
 import { createHash } from "node:crypto";
 import { nodeNameSettings } from "../../experiment/build/node-names.ts";
 import { buildWorld } from "../../experiment/build/world.ts";
@@ -15,42 +15,50 @@ import { type Opened, type OpenedScenario, openLoaded, type ReadFile, readScenar
 import { type FlipPlan, flipPlanOf } from "./flip-plan.ts";
 import { NamedFiles } from "./named-files.ts";
 
-/** What a study is asked to be. */
 export interface StudyRequest {
   readonly file: string;
   readonly seed: string | undefined;
   /** `path=value`, or several values: `path=v1,v2`. */
   readonly set: readonly string[];
-  /** How many seeds; `undefined`: as many as the scenario says. */
+  /** Number of seeds; `undefined` for the scenario's. */
   readonly seeds: number | undefined;
-  /** Whether settings are also varied alone, to find what would turn the verdict. */
+  /** Adds a one-at-a-time sensitivity analysis. */
   readonly flip?: boolean;
 }
 
-/** A study, checked, before anything is simulated. */
+/** A validated study, before any simulation. */
 export interface StudyPlan {
   readonly opened: OpenedScenario;
   readonly varied: ReadSweep;
   readonly seeds: readonly string[];
   readonly cellCount: number;
-  /** What is varied alone; `undefined` unless it was asked for. */
+  /** The sensitivity analysis, if requested. */
   readonly flip: FlipPlan | undefined;
-  /** Those of the cells that were made. */
+  /** Input files of the cells generated so far. */
   readonly files: NamedFiles;
-  /** What the plan follows from: where it and all files are the same, so is the plan. */
+  /** Hash of the plan's inputs: the same fingerprint and files give the same plan. */
   readonly fingerprint: string;
-  /** Every cell, checked as it is made. @throws {ScenarioError} */
+  /**
+   * Generates and validates every cell.
+   * @throws {ScenarioError}
+   */
   cells(): Iterable<PlannedCell>;
 }
 
-/** Reads and checks a study. @throws {ScenarioError} with what is wrong */
+/**
+ * Reads and validates a study.
+ * @throws {ScenarioError}
+ */
 export function planOf(request: StudyRequest): StudyPlan {
   const input = readScenario(request.file);
   if (!input.ok) throw new ScenarioError(input.problems);
   return planOfText(input.bytes, request);
 }
 
-/** The same of a scenario that has been read: `request.file` is what messages call it. @param read gives a file's content */
+/**
+ * Plans a study from scenario text; `request.file` names it in messages.
+ * @param read reads an input file
+ */
 export function planOfText(input: string | Uint8Array, request: StudyRequest, read?: ReadFile): StudyPlan {
   const { file, seed, set, seeds } = request;
   const base = { file, seed, set: singleValued(set) };
@@ -97,13 +105,13 @@ export function planOfText(input: string | Uint8Array, request: StudyRequest, re
   };
 }
 
-/** More values are left to the simulations themselves, so that large sweeps begin as soon. Own choice. */
+/** Further values are checked only when simulated, so that large sweeps start promptly. Our choice. */
 const VALUES_MAX = 50;
 
 /**
- * Builds a world for each value of a swept setting that names nodes.
- * @param open opens the scenario with changes to its first combination
- * @throws {ScenarioError} where a node is not there
+ * Validates swept node names by building a world for each value.
+ * @param open opens the first cell with overrides
+ * @throws {ScenarioError} for an unknown node
  */
 function checkSweptNames(
   { scenario }: OpenedScenario,

@@ -1,4 +1,4 @@
-/** Workers that simulate what a store says is missing, each one world at a time. */
+/** Worker pool that runs a sweep's simulations, one job per worker at a time. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Worker } from "node:worker_threads";
 import { bundledOrSource } from "../../bundle/bundled.mjs";
@@ -11,13 +11,12 @@ const PROGRAM = isSource
   ? bundledOrSource("src/library/sweep/sweep-worker.ts")
   : new URL("./sweep-worker.js", import.meta.url);
 
-/** What a pool needs of a thread. */
 export type PoolThread = Pick<Worker, "on" | "off" | "postMessage" | "terminate">;
 
-/** Where pools get their threads from. */
+/** Thread factory. */
 export const poolThreads = { begin: (): PoolThread => beginThread(PROGRAM) };
 
-/** Threads that wait for the next sweep: each loads its code once. */
+/** Threads kept between sweeps, so that each loads the code only once. */
 export class IdleThreads {
   private readonly idle: PoolThread[] = [];
 
@@ -34,50 +33,49 @@ export class IdleThreads {
   }
 }
 
-/** How long a thread that is to be kept may take to end its job, ms: about what another one takes to load. Own choice. */
+/** Time a reusable thread gets to finish its job: about the start-up time of a new one. Our choice. */
 const PATIENCE_MS = 1000;
 
-/** What is to be done. Jobs may have to wait for results of others. */
+/** Asynchronous if jobs depend on earlier results. */
 export type Jobs = Iterator<SweepJob> | AsyncIterator<SweepJob>;
 
-/** What is told of a pool's work. */
 export interface PoolListener {
   finished(results: readonly Finished[], about: WorldFacts | undefined): void;
 }
 
 export class SweepPool {
-  /** The most memory that a worker has held, bytes. */
+  /** Peak memory of one worker. */
   memoryBytes = 0;
   private readonly listener: PoolListener;
   private readonly workers: (PoolThread | undefined)[];
   private readonly threads: IdleThreads | undefined;
-  /** Those of the workers that are at no job. */
+  /** Workers without a job. */
   private readonly free = new Set<PoolThread>();
   private working: Promise<unknown> = Promise.resolve();
   private isStopped = false;
   private isEnded = false;
 
-  /** @param threads has those that are free, and keeps them afterwards; left out: they end with the pool */
+  /** @param threads supplies idle threads and takes them back; without it they end with the pool */
   constructor(workers: number, listener: PoolListener, threads?: IdleThreads) {
     this.listener = listener;
     this.threads = threads;
     this.workers = new Array<undefined>(workers).fill(undefined);
   }
 
-  /** Does all jobs; comes back when the last is done, or the pool was stopped. A listener that throws ends it. */
+  /** Runs jobs until all are done, the pool is stopped, or the listener throws. */
   async work(jobs: Jobs): Promise<void> {
     this.working = Promise.all(this.workers.map((_, place) => this.workAt(place, jobs)));
     await this.working;
   }
 
-  /** Begins no more jobs, and keeps the threads that are free soon for the next pool. */
+  /** Starts no more jobs, and keeps the threads that finish soon for the next pool. */
   async finish(): Promise<void> {
     this.isStopped = true;
     const { threads } = this;
     if (threads !== undefined) {
       const patience = new AbortController();
       const late = sleep(PATIENCE_MS, undefined, { signal: patience.signal });
-      await Promise.race([this.working, late]).catch(() => {}); // the caller that waits for the work gets the error
+      await Promise.race([this.working, late]).catch(() => {}); // the caller of `work` gets the error
       patience.abort();
       this.workers.forEach((worker, place) => {
         if (worker === undefined || this.isEnded || !this.free.delete(worker)) return;
@@ -88,7 +86,7 @@ export class SweepPool {
     await this.stop();
   }
 
-  /** Ends all work at once. What was finished has been told. */
+  /** Terminates all workers at once. Finished results have already been reported. */
   async stop(): Promise<void> {
     this.isStopped = true;
     this.isEnded = true;
@@ -103,7 +101,7 @@ export class SweepPool {
     }
   }
 
-  /** One job in one worker. A worker that dies takes with it only what it was at. */
+  /** If the worker dies, only its unfinished simulations fail. */
   private done(place: number, job: SweepJob): Promise<void> {
     const worker = this.workers[place] ?? this.threads?.take() ?? poolThreads.begin();
     this.workers[place] = worker;

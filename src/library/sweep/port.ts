@@ -1,23 +1,23 @@
-/** What a sweep asks of its workers, and what they answer: plain data, so that it can cross. */
+/** Messages between a sweep and its worker threads. */
 import type { Finished, MissingJob } from "../../experiment/sweep/store.ts";
 import type { FileHashes } from "./named-files.ts";
 
-/** Simulations in one world, by the code under whose hash they are kept, and with the files as they were planned. */
+/** Simulations that share one world, with the expected hashes of code and input files. */
 export type SweepJob = MissingJob & {
   readonly code: string;
-  /** From where the world names its files. */
+  /** Base of the world's relative file names. */
   readonly directory: string;
   readonly hashes: FileHashes;
 };
 
-/** What a worker says. */
+/** A message from a worker. */
 export type SweepAnswer =
-  /** Simulations have ended; more of the job may follow. */
+  /** Some results; more of the job may follow. */
   | { readonly kind: "finished"; readonly finished: readonly Finished[]; readonly about: WorldFacts | undefined }
-  /** The worker is free. */
+  /** The job is done. */
   | { readonly kind: "idle"; readonly memoryBytes: number };
 
-/** What a reader must know of a world, whatever runs in it. */
+/** Properties of a run that do not depend on the protocol. */
 export interface WorldFacts {
   readonly nodes: number;
   readonly durationS: number;

@@ -1,4 +1,3 @@
-/** Gives a sweep's folder its plan, and says what that means for what is there. */
 import { type Planned, plannedIn } from "../../experiment/sweep/planned.ts";
 import type { SweepStore } from "../../experiment/sweep/store.ts";
 import { isPlanWhole } from "../../experiment/sweep/sums.ts";
@@ -9,7 +8,7 @@ const REPLACED =
 
 const DAMAGED = "The sweep's stored settings were damaged and have been rewritten.";
 
-/** Writes the plan where it is a new one. Returns sentences on what that means for results that are there. */
+/** Stores the plan if it is new. Returns notes on how that affects existing results. */
 export function prepare(store: SweepStore, plan: StudyPlan, code: string): readonly string[] {
   const { fingerprint, files } = plan;
   const before = plannedIn(store);
@@ -30,7 +29,7 @@ export function prepare(store: SweepStore, plan: StudyPlan, code: string): reado
   return [`${what} has changed since this folder was last used: ${still}.`, ...page];
 }
 
-/** Another version may also describe the same scenario in another way. */
+/** A new version may serialise the same scenario differently, so a change of code takes precedence. */
 function changeOf(before: Planned, code: string): string {
   return before.code === code ? "The scenario, or a swept parameter," : "The simulation's code";
 }

@@ -1,24 +1,24 @@
-/** How far a sweep is, and how long the rest will take. */
+/** Progress of a sweep and its estimated remaining time. */
 export interface SweepProgress {
-  /** Combinations of swept values. */
+  /** Number of parameter combinations. */
   readonly cells: number;
-  /** Seeds over which everything is done, and all. */
+  /** Seeds for which all simulations have ended. */
   readonly seedsDone: number;
   readonly seeds: number;
   readonly simulationsDone: number;
   readonly simulations: number;
-  /** Until all seeds are done; `undefined` while that cannot be told. */
+  /** Estimated remaining time; `undefined` if unknown. */
   readonly leftS: number | undefined;
-  /** Who leads over the seeds that are done, in words. */
+  /** The leading protocol over the completed seeds, as text. */
   readonly leader: string | undefined;
 }
 
-/** Simulations over which a mean is taken: it follows where later ones cost another amount. Own choice. */
+/** Simulations in the moving average. Our choice. */
 const WINDOW = 200;
-/** Before so many have ended, nothing can be told. Own choice. */
+/** Simulations needed for a first estimate. Our choice. */
 const LEAST = 4;
 
-/** How long a sweep will still take, by what its simulations have taken of late. */
+/** Estimates a sweep's remaining time from a moving average of simulation times. */
 export class Cost {
   private readonly workers: number;
   private readonly lastS: number[] = [];
@@ -29,12 +29,11 @@ export class Cost {
     this.workers = workers;
   }
 
-  /** So many simulations are missing. */
   begin(missing: number): void {
     this.left = missing;
   }
 
-  /** One has ended. */
+  /** Records a finished simulation. */
   note(tookS: number): void {
     this.left--;
     this.lastS.push(tookS);
@@ -42,7 +41,6 @@ export class Cost {
     if (this.lastS.length > WINDOW) this.sumS -= this.lastS.shift()!;
   }
 
-  /** Seconds until the last has ended. */
   get leftS(): number | undefined {
     if (this.lastS.length < LEAST) return undefined;
     return (Math.max(0, this.left) * this.sumS) / this.lastS.length / this.workers;

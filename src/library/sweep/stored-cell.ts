@@ -19,7 +19,7 @@ import { resultsIn } from "./stored-study.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
 import { scenarioWithLogs } from "./study-logs.ts";
 
-/** What repeats a run of a sweep, and what the sweep stored of it. */
+/** The request that repeats a run, and the run's stored digests. */
 export interface StoredCell {
   readonly request: Request;
   /** By protocol; none for a run that failed, was skipped or is damaged. */
@@ -37,7 +37,7 @@ type ArmRow = Parameters<typeof isWhole>[0] & {
 const SEEDS_SHOWN = 5;
 
 /**
- * Reads a cell and seed, as they were typed, from the folder of a sweep.
+ * Reads a cell and seed, given as command-line text, from a sweep's folder.
  * @throws {SweepStoreError | ScenarioError} if either is missing or unknown, or the input files have changed
  */
 export async function readCell(
@@ -123,7 +123,7 @@ function storedSettings(arms: readonly ArmRow[], file: string): readonly string[
   const stored = { ...JSON.parse(arms[0].world), encoder: shared, protocols: Object.fromEntries(protocols) };
   const loaded = parseScenario(JSON.stringify({ ...stored, title: "sweep", seed: "sweep" }), { file });
   if (!loaded.ok) throw new ScenarioError(loaded.problems);
-  // Overrides name files from the working directory.
+  // File names in overrides are relative to the working directory.
   const files = collectFiles(loaded.scenario.settings, resolve(dirname(file)));
   const places = files.map(({ path, absolute }) => ({ path, place: relative(".", absolute) }));
   const { title, description, seed, ...sections } = withFilesAt(loaded.scenario.readable, places);

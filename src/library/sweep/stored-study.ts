@@ -1,4 +1,4 @@
-/** What a folder of results has come to, for those who only read. */
+/** Read-only access to a folder of sweep results. */
 import { join } from "node:path";
 import { gapsIn, gapWords } from "../../experiment/sweep/gaps.ts";
 import { readStudy } from "../../experiment/sweep/read-study.ts";
@@ -9,9 +9,9 @@ import { aboutDamage, checkPlan } from "../../experiment/sweep/sums.ts";
 import { headerIn, worldIn } from "./header.ts";
 
 /**
- * The study whose results a folder holds, without simulating anything.
- * @param more names of metrics to read beside those that every study holds
- * @throws {SweepStoreError} where there is none, or it is damaged
+ * Loads a study from its folder, without simulating.
+ * @param extraMetrics metrics to read in addition to the standard ones
+ * @throws {SweepStoreError} if it is missing or corrupt
  */
 export async function storedStudy(folder: string, more: readonly string[] = []): Promise<Study> {
   const store = await SweepStore.open(join(folder, RESULTS_FILE), "read");
@@ -29,7 +29,10 @@ export async function storedStudy(folder: string, more: readonly string[] = []):
   }
 }
 
-/** The results in a folder; whoever asks for them closes them. @throws {SweepStoreError} where there are none */
+/**
+ * Opens a folder's result store; the caller must close it.
+ * @throws {SweepStoreError} if there is none
+ */
 export function resultsIn(folder: string): Promise<SweepStore> {
   return SweepStore.open(join(folder, RESULTS_FILE), "read");
 }

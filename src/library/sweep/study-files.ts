@@ -1,9 +1,9 @@
-/** What a sweep, `merge` and `report` write into a folder, beside the results. */
+/** Names of the files that `sweep`, `merge` and `report` write beside the results. */
 
-/** The scenario as it was read last. */
+/** Copy of the most recently read scenario. */
 export const SCENARIO_FILE = "scenario.yaml";
 
-/** Every file, from the folder. */
+/** Relative to the study's folder. */
 export const STUDY_FILES: readonly string[] = [
   SCENARIO_FILE,
   "report.html",

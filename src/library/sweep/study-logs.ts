@@ -1,4 +1,3 @@
-/** Where the files are that a stored study's scenario names: results hold no copies of them. */
 import { basename, join } from "node:path";
 import { SweepStore } from "../../experiment/sweep/store.ts";
 import { RESULTS_FILE } from "../../experiment/sweep/store-file.ts";
@@ -6,13 +5,12 @@ import type { Study } from "../../experiment/sweep/study.ts";
 import { NamedFiles } from "./named-files.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
 
-/** The scenario's path, which the command that repeats a study has first, quoted where shells need that. */
+/** Extracts the possibly quoted scenario path from a study's command. */
 const SCENARIO = /^npx resonance sweep (?:'((?:[^']|'\\'')*)'|(\S+))/;
 
 /**
- * The scenario file from which all files have the names that the study knows, with the same content: where the study was run, beside its
- * folder, or in it.
- * @returns `undefined` where they are at none of these places, or have changed
+ * Finds a scenario path from which the study's input files, which are not copied into the results, resolve unchanged. Tries the original
+ * path, the folder's parent, and the folder.
  */
 export async function scenarioWithLogs(
   folder: string,

@@ -1,4 +1,4 @@
-/** What the page of a study can simulate: its first world, with the settings that its answer names. */
+/** The scenario embedded in a study's page: the first seed with the best settings. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { PageScenario } from "../../../reports/page/simulator.ts";
@@ -13,13 +13,12 @@ import { unlessFailing } from "../unless-failing.ts";
 import { bestSettings } from "./best-settings.ts";
 import { SCENARIO_FILE } from "./study-files.ts";
 
-/** Logs above this do not travel with a page: readers would wait for it. Own choice, as for the copies in a run's folder. */
+/** Larger logs are not embedded, to keep the page fast. Our choice, as for the copies in a run's folder. */
 const LOG_BYTES_MAX = 5_000_000;
 
 /**
- * @param folder of the study's results
- * @param logsOf the scenario file whose logs are to travel with the page; `undefined`: none are
- * @returns `undefined` where the folder holds no scenario that this version can read
+ * Builds the page's scenario; `undefined` if the folder has none that this version can read.
+ * @param logsOf the scenario file whose logs are embedded, if any
  */
 export function studyScenario(
   folder: string,
@@ -37,7 +36,7 @@ export function studyScenario(
   return scenario && { ...scenario, ...(protocols.length > 0 && { protocols }) };
 }
 
-/** Of language models, the best way that has machines send each other something, beside the best of a single machine if there is any. */
+/** For language models: picks the best distributed protocol and, for comparison, the best single machine or else the runner-up. */
 export function sharingFirst(best: readonly Summary[]): readonly string[] {
   const isShared = ({ arm }: Summary) => isWriter(arm) && arm.worlds.some((world) => (world?.bytesOnAir ?? 0) > 0);
   const shared = best.find(isShared);

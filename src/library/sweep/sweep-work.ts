@@ -1,4 +1,4 @@
-/** What a thread of a sweep does: it simulates. */
+/** Runs one job of a sweep inside a worker. */
 import { join, sep } from "node:path";
 import { SetupError } from "../../experiment/build/setup-error.ts";
 import { idleListeningWarnings } from "../../experiment/metrics/idle-listening.ts";
@@ -12,32 +12,34 @@ import { openLoaded, type ReadFile, readNamed, sentencesOf, setupProblem } from 
 import type { SweepAnswer, SweepJob, WorldFacts } from "./port.ts";
 
 const MS_PER_S = 1000;
-/** Stands for the file in messages. */
+/** File name used in messages. */
 const WORLD = "a run of the sweep";
-/** Nobody has the text that such a place is in. */
+/** Line numbers refer to generated text, so they are removed from messages. */
 const PLACE = new RegExp(`${WORLD}:\\d+:\\d+ `, "g");
 
-/** Scenarios that worlds were made of, about 1 MB each: another seed of one loads in a tenth of the time. Own choice: so many. */
+/** Parsed scenarios, about 1 MB each; another seed then loads ten times faster. The size is our choice. */
 const families = new Recent<ScenarioFamily>(16);
 
-/** Scenarios that gave one digest twice in this thread: their other seeds run once, unless their code may read a clock. */
+/** Scenarios that reproduced their digest in this thread. Further seeds run only once, unless user code may be nondeterministic. */
 const repeatable = new WeakSet<ScenarioFamily>();
 
-/** What is wrong, without the place of this machine that files are in. */
+/** Formats problems without machine-specific paths. */
 function reasonOf(problems: Parameters<typeof sentencesOf>[0], directory: string): string {
   return sentencesOf(problems).join(" ").replaceAll(`${directory}${sep}`, "").replaceAll(PLACE, "");
 }
 
-/** Takes what a thread says. */
 export type TellPool = (answer: SweepAnswer) => void;
 
-/** Simulates arms in one world. Where they cannot run together, each is tried alone, so that only the culprit fails. */
+/** Simulates arms in one world. On failure each is retried alone, so that only the culprit fails. */
 export function simulate(job: SweepJob, arms: readonly StoredArm[], tell: TellPool): void {
   const steps = simulation(job, arms, tell);
   while (!steps.next().done);
 }
 
-/** The same in small steps, so that a caller can stop between them: yields the share done, 0 … 1. @param read gives a file's content */
+/**
+ * Interruptible form of {@link simulateJob}: yields the fraction done.
+ * @param read reads an input file
+ */
 export function* simulation(
   job: SweepJob,
   arms: readonly StoredArm[],
@@ -78,7 +80,7 @@ export function* simulation(
       return { arm: id, seed: job.seed, tookS, digest, metrics, notes, readsTruth, ...(alarms && { alarms }) };
     });
     const { nodes, durationS, warmupS, sensorUnit, assumptions } = result;
-    // A study judges idle listening by all its results, not by these few.
+    // The study derives idle-listening warnings from all its results instead.
     const idle = idleListeningWarnings([Object.values(result.protocols).map(({ metrics }) => metrics)]);
     const warnings = result.warnings.filter((one) => !idle.includes(one));
     const about: WorldFacts = { nodes, durationS, warmupS, sensorUnit, warnings, assumptions };
@@ -95,7 +97,7 @@ export function* simulation(
   }
 }
 
-/** The arms' own names where they differ, so that sentences name protocols as the scenario does. */
+/** Keeps the scenario's protocol names for messages, numbering duplicates. */
 function namesOf(arms: readonly StoredArm[]): readonly string[] {
   const used = new Set<string>();
   return arms.map(({ protocol }) => {

@@ -1,4 +1,4 @@
-/** A thread that simulates for a sweep: it stays, so that code is compiled once. */
+/** Worker thread of a sweep. It is reused across jobs, so that code is compiled once. */
 import { getHeapStatistics } from "node:v8";
 import { parentPort } from "node:worker_threads";
 import { codeIdentity } from "../../bundle/code-identity.ts";

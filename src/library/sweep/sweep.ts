@@ -1,4 +1,4 @@
-/** Sweeps: every protocol with every choice of settings, in many worlds, of which only those are simulated that are missing. */
+/** Runs a sweep: every protocol, parameter combination and seed that has no stored result yet. */
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
@@ -26,12 +26,12 @@ export type { SweepProgress } from "./progress.ts";
 export { storedStudy } from "./stored-study.ts";
 export { RESULTS_FILE, SCENARIO_FILE, SweepStoreError };
 
-/** By how much the seeds done have to grow before the leader is asked for again. Own choice. */
+/** The leader is recomputed when the number of completed seeds has grown by this factor. Our choice. */
 const LEADER_EVERY = 1.2;
 
 /**
- * Simulates what is missing of a study and keeps it in a folder, which may be one that was begun before.
- * @param code hash of the simulation's code
+ * Simulates a study's missing results and stores them in a new or existing folder.
+ * @param code hash of the simulator's code
  * @throws {ScenarioError | SweepStoreError}
  */
 export async function sweep(
@@ -56,7 +56,7 @@ export async function sweep(
   }
 }
 
-/** Sweeps; where results turn out to be damaged, once more without them. */
+/** Runs the sweep; on finding corrupt results, deletes them and runs it again. */
 async function whole(
   run: () => Promise<SweepOutcome>,
   store: SweepStore,
@@ -72,14 +72,13 @@ async function whole(
   }
 }
 
-/** What a sweep was asked for. */
 interface Asked {
   readonly request: StudyRequest;
   readonly code: string;
   readonly options: SweepOptions;
 }
 
-/** One sweep at work. */
+/** State of a running sweep. */
 class Sweep {
   private readonly plan: StudyPlan;
   private readonly store: SweepStore;
@@ -91,14 +90,14 @@ class Sweep {
   private readonly cost: Cost;
   private readonly wanted: Wanted;
   private readonly dropping: Dropping | undefined;
-  /** Wakes workers that wait for results before they can go on. */
+  /** Wakes workers that are waiting for results. */
   private change = Promise.withResolvers<void>();
   private leader: string | undefined;
-  /** Seeds that were done when the leader was last asked for. */
+  /** Completed seeds at the last update of the leader. */
   private ledAfter = 0;
-  /** Seeds at the beginning of the plan over which everything has ended. */
+  /** Number of leading seeds whose simulations have all ended. */
   private complete = 0;
-  /** After so many seeds the results were enough. */
+  /** Number of seeds after which the stopping rule was met. */
   private enoughAfter: number | undefined;
   private isFirstTold = false;
   private simulated = 0;
@@ -129,17 +128,17 @@ class Sweep {
     if (signal?.aborted) cut();
     this.advance();
     this.tellProgress();
-    // Noted before and after: there is a page also of a sweep that was killed.
+    // Also saved up front, so that a killed sweep still has a page.
     noteHeader(this.store, this.header(this.plan.seeds));
     if (this.options.shard !== undefined) this.store.note(PARTS, String(this.options.shard.of));
     try {
       if (this.enoughAfter === undefined) await this.pool.work(this.jobs());
-      this.advance(); // the last results may be another process's
+      this.advance(); // another process may have stored the last results
     } finally {
       signal?.removeEventListener("abort", cut);
       await this.pool.finish();
     }
-    if (this.isCut) await setImmediate(); // a process that only waited for its threads ends here
+    if (this.isCut) await setImmediate(); // lets a process that only waited for its threads exit
     this.checkPlan();
     const kept = this.plan.seeds.slice(0, this.enoughAfter);
     const study = this.study(kept);
@@ -155,13 +154,13 @@ class Sweep {
     };
   }
 
-  /** All results are there: a disk that is full by now takes nothing from the verdict. */
+  /** Returns a write error instead of throwing: all results are stored, so a full disk must not lose the conclusion. */
   private noteLast(seeds: readonly string[]): string | undefined {
     try {
       noteHeader(this.store, this.header(seeds));
       return undefined;
     } catch (error) {
-      // Of all seeds it was noted before.
+      // The header for all seeds was saved at the start.
       return this.enoughAfter === undefined ? undefined : (aboutWriting(error, this.store.path) as Error).message;
     }
   }
@@ -180,7 +179,7 @@ class Sweep {
     }
   }
 
-  /** Only what results so far leave open: where that depends on what others are at, a worker waits. */
+  /** Yields only the jobs that elimination leaves open, waiting if that depends on running jobs. */
   private async *neededJobs(): AsyncGenerator<SweepJob> {
     while (this.enoughAfter === undefined && !this.isCut) {
       const job = this.wanted.next(this.complete);
@@ -196,7 +195,7 @@ class Sweep {
     return { ...job, code: this.code, directory, hashes };
   }
 
-  /** @throws SweepStoreError where another process has given the folder another plan */
+  /** @throws SweepStoreError if another process has replaced the folder's plan */
   private checkPlan(): void {
     const { fingerprint } = this.plan;
     if (this.store.about(PLANNED) === plannedText({ fingerprint, code: this.code })) return;
@@ -214,7 +213,7 @@ class Sweep {
     const failures = results.filter((one) => "failure" in one);
     for (const { tookS } of results) this.cost.note(tookS);
     for (const { failure } of failures) {
-      // A wrong setting fails alike in every world.
+      // An invalid setting fails identically for every seed.
       if (!this.toldFailures.has(failure)) this.options.onFailure?.(`seed ${seed}: ${failure}`);
       this.toldFailures.add(failure);
     }
@@ -229,8 +228,7 @@ class Sweep {
   }
 
   /**
-   * Counts the seeds that are complete, and asks after each whether that is enough: in their order, so that the answer does
-   * not depend on which worker was faster.
+   * Counts completed seeds and applies the stopping rule after each, in seed order, so that the outcome does not depend on worker timing.
    */
   private advance(): void {
     const { isEnough } = this.options;
@@ -255,7 +253,7 @@ class Sweep {
     if (onProgress === undefined) return;
     const { seeds, cellCount } = this.plan;
     const { complete } = this;
-    // Reading all results takes the longer the more there are: it is done ever more seldom.
+    // Reading all results gets slower as they grow, so do it ever less often.
     if (leaderOf !== undefined && complete > this.ledAfter * LEADER_EVERY) {
       this.ledAfter = complete;
       this.leader = leaderOf(this.study(seeds.slice(0, complete)));
@@ -266,7 +264,7 @@ class Sweep {
       seeds: seeds.length,
       simulationsDone: this.wanted.done,
       simulations: this.wanted.total,
-      // Nobody knows how many worlds a verdict takes.
+      // With a stopping rule, the number of seeds is unknown.
       leftS: this.options.isEnough === undefined ? this.cost.leftS : undefined,
       leader: this.leader,
     });

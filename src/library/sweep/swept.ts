@@ -1,4 +1,4 @@
-/** A study as people ask for it: with as many worlds as its verdict takes, and with what happens if something breaks. */
+/** Runs a study as the command line does: optionally until the conclusion is certain, and with a fault study. */
 
 import { leaderOf } from "../../../reports/study/first-look.ts";
 import { isFlipSettled } from "../../../reports/study/flip/judge.ts";
@@ -14,20 +14,23 @@ import type { StudyRequest } from "./plan.ts";
 import { sweep } from "./sweep.ts";
 import type { Told } from "./told-study.ts";
 
-/** Seeds that a verdict may take until it is certain, where nobody says how many. */
+/** Default seed limit for `--until certain`. */
 const SEEDS_UNTIL_CERTAIN = 100;
 
-/** Who hears of a sweep, and ends it. */
+/** Callbacks and abort signal of a sweep. */
 export interface SweepListeners extends Pick<SweepOptions, "workers" | "onProgress" | "onFailure" | "signal"> {
   readonly onNotes: (sentences: readonly string[]) => void;
 }
 
 export interface SweptOptions extends SweepListeners, Pick<SweepOptions, "shard"> {
-  /** Whether it ends as soon as the verdict is certain. */
+  /** Stop as soon as the conclusion is certain. */
   readonly isUntilCertain: boolean;
 }
 
-/** Simulates what the folder lacks of a study. @throws {ScenarioError | SweepStoreError} */
+/**
+ * Simulates the results that the folder lacks.
+ * @throws {ScenarioError | SweepStoreError}
+ */
 export async function swept(
   request: StudyRequest,
   folder: string,
@@ -44,13 +47,16 @@ export async function swept(
   return await sweep(whole, folder, code, { ...options, leaderOf, isEnough, beatenIn, onFirst });
 }
 
-/** Whether nothing that was asked for is open. */
+/** Whether the conclusion, sensitivity analysis and expectations are all settled. */
 function isEnough(study: Study): boolean {
   const verdict = verdictOfStudy(study, { isSpent: false });
   return verdict.isSettled && isFlipSettled(study, verdict) && areDecided(expectationsOf(study));
 }
 
-/** The same study with what common faults do to its best protocols: a few of its worlds again. @throws as {@link swept} */
+/**
+ * Adds the impact of common faults on the best protocols to a report.
+ * @throws as {@link runStudy}
+ */
 export async function withFaults(
   { verdict, view, answer }: Told,
   request: StudyRequest,

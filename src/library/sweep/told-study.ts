@@ -1,4 +1,4 @@
-/** What a study comes to: a verdict, a view for people, and plain data for programs. */
+/** Turns a study into its conclusion, the model of its page, and JSON output. */
 import type { Answer as ShownAnswer } from "../../../reports/answer/answer.ts";
 import { flipData } from "../../../reports/study/flip/view.ts";
 import { type StudyView, viewOf } from "../../../reports/study/view.ts";
@@ -18,41 +18,37 @@ import { adviceIn } from "../advise/kept-advice.ts";
 import { faultsIn } from "./kept-faults.ts";
 import { runCommandsIn } from "./run-commands.ts";
 
-/** What became of a study. */
 export interface Told {
   readonly verdict: Verdict;
   readonly view: StudyView;
   readonly answer: ShownAnswer;
 }
 
-/** All that is known of a study: what `resonance sweep --json` prints. */
+/** The output of `resonance sweep --json`. */
 export interface StudyResult {
-  /** The verdict for each set of circumstances, with its sentences. */
+  /** The conclusion for each factor combination, with its text. */
   readonly verdict: WordedVerdict;
-  /** The same as claims, each with its range: of each set of circumstances. */
+  /** The conclusions as claims with ranges, per factor combination. */
   readonly answers: readonly Answer[];
-  /** What each difference between protocols saves. */
+  /** The saving from each difference between protocols. */
   readonly savings: readonly Saving[];
-  /** When silence pays; left out where the study does not ask that. */
+  /** Where suppression pays off, if the study compares that. */
   readonly silence?: SilenceMap;
-  /** What became of what the scenario expects; left out where it expects nothing. */
+  /** Outcomes of the scenario's expectations, if any. */
   readonly expectations?: readonly StudyExpectation[];
-  /** What would turn the verdict; left out where that was not asked for. */
+  /** The sensitivity analysis, if requested. */
   readonly flip?: ReturnType<typeof flipData>;
-  /** What happens to the best protocols if something breaks; left out where that was not tried. */
+  /** The impact of faults on the best protocols, if tested. */
   readonly broken?: FaultsTold;
   /** Estimates with their intervals for every protocol and setting, and their ratios to MQTT. */
   readonly comparison: StudyComparison;
-  /** The tables and sentences that are printed of them. */
+  /** The printed tables and sentences. */
   readonly report: ShownAnswer;
   /** Every result, by protocol, settings and seed. */
   readonly study: Study;
 }
 
-/**
- * Judges a study. Where a recommendation rests on the results in its folder, the view says that.
- * @param isSpent whether it gets no more worlds
- */
+/** Evaluates a finished study, including any advice that is based on its folder. */
 export function toldOf(folder: string, whole: Study): Told {
   const { study, advice } = adviceIn(folder, whole);
   const verdict = verdictOfStudy(whole, { isSpent: true });
@@ -64,7 +60,10 @@ export function toldOf(folder: string, whole: Study): Told {
   return { verdict, answer, view: { ...view, ...top, explorer, broken: faultsIn(folder, view) ?? view.broken } };
 }
 
-/** All that is known, as plain data. @param study with all of its results */
+/**
+ * Converts a report to plain data.
+ * @param study with all its results
+ */
 export function resultOf({ verdict, view, answer }: Told, study: Study): StudyResult {
   const { savings, silence, flip, expectations, broken } = view;
   return {

@@ -1,43 +1,42 @@
-/** What a sweep still wants: which simulations, in which order, and which seeds are complete. */
+/** Schedules a sweep's missing simulations, tracks completed seeds, and eliminates clearly beaten arms. */
 import { FAR_WORLDS } from "../../experiment/statistics/far-more.ts";
 import { type Dropped, resultsAhead } from "../../experiment/sweep/dropped.ts";
 import type { MissingJob, SweepStore } from "../../experiment/sweep/store.ts";
 import type { Study } from "../../experiment/sweep/study.ts";
 import type { SweepOptions } from "./outcome.ts";
 
-/** Simulations that share a world at most: with more, a worker would be busy for long with one. Own choice. */
+/** Arms in a job share one world; more would make jobs too long. Our choice. */
 const ARMS_MAX = 16;
-/** Jobs for each worker in the first world, so that all are at work until everything there is known. Own choice. */
+/** Jobs per worker for the first seed, to keep all workers busy until it is complete. Our choice. */
 const FIRST_JOBS = 2;
 
-/** Worlds for each worker that may be begun while an earlier one is not complete. Own choice. */
+/** Seeds per worker that may start while an earlier one is incomplete. Our choice. */
 const AHEAD = 4;
 
-/** Of which study, and by how many it is simulated. */
 export interface WantedOptions {
   readonly code: string;
   readonly seeds: readonly string[];
   readonly workers: number;
-  /** Cells at the beginning of the plan that have the scenario's own settings; `undefined`: all. */
+  /** Number of leading cells with the scenario's unchanged settings; `undefined` for all. */
   readonly ownCells: number | undefined;
 }
 
 export class Wanted {
-  /** Simulations in a seed's round. */
+  /** Simulations per seed. */
   readonly arms: number;
   private readonly store: SweepStore;
   private readonly options: WantedOptions;
-  /** Simulations that have ended, by the position of their seed; those that failed here, too. */
+  /** Ended simulations by seed index, including those that failed in this process. */
   private readonly ended: number[];
   private readonly failed: number[];
-  /** The store's, before another process wrote to it. */
+  /** Initial store version, to detect writes by other processes. */
   private readonly foreignVersion: number;
-  /** Of arms that get no further worlds, how many they got; by id, and by the store's number. */
+  /** Number of seeds each eliminated arm got, by arm id and by row id. */
   private dropped: ReadonlyMap<string, number> = new Map();
   private droppedArms: ReadonlyMap<number, number> = new Map();
-  /** Arms that may be dropped soon. */
+  /** Arms that may be eliminated soon. */
   private doubtful: ReadonlySet<number> = new Set();
-  /** Simulations that workers are at, in the order of {@link next}. */
+  /** Simulations handed out by {@link next} that have not ended. */
   private readonly given = new Set<string>();
 
   constructor(store: SweepStore, options: WantedOptions) {
@@ -50,7 +49,7 @@ export class Wanted {
     this.failed = options.seeds.map(() => 0);
   }
 
-  /** How many simulations there are in all, and how many of them have ended. */
+  /** Total number of simulations. */
   get total(): number {
     return this.options.seeds.reduce((sum, _, place) => sum + this.armsAt(place), 0);
   }
@@ -59,12 +58,12 @@ export class Wanted {
     return this.ended.reduce((sum, count) => sum + count, 0);
   }
 
-  /** How many worlds those arms got that get no more, by their ids; `undefined` where all get all. */
+  /** Number of seeds each eliminated arm got, by id; `undefined` if none was eliminated. */
   get droppedAfter(): Dropped | undefined {
     return this.dropped.size === 0 ? undefined : Object.fromEntries(this.dropped);
   }
 
-  /** Simulations have ended. @param added how many are new @param failed how many of them have no result */
+  /** Records ended simulations: `added` are new to the store, `failed` have no result. */
   note(seed: string, arms: readonly number[], { added, failed }: { readonly added: number; readonly failed: number }) {
     const place = this.options.seeds.indexOf(seed);
     for (const arm of arms) this.given.delete(`${place} ${arm}`);
@@ -73,7 +72,7 @@ export class Wanted {
     else this.count(place);
   }
 
-  /** Whether everything over a seed has ended, whichever process did it. */
+  /** Whether all simulations of a seed have ended, in any process. */
   isComplete(place: number): boolean {
     if (place >= this.options.seeds.length) return false;
     if (this.ended[place]! < this.armsAt(place) && this.store.foreignVersion !== this.foreignVersion) this.count(place);
@@ -81,8 +80,9 @@ export class Wanted {
   }
 
   /**
-   * Gives these arms no further worlds; who was dropped before and is none of them gets all.
-   * @param beaten how many worlds each got, by id @param doubtful ids of those that may be dropped soon: nobody simulates them ahead
+   * Replaces the set of eliminated arms.
+   * @param beaten number of seeds each got, by id
+   * @param doubtful ids of arms close to elimination, which are not simulated ahead
    */
   drop(beaten: ReadonlyMap<string, number>, doubtful: ReadonlySet<string>): void {
     const armOf = this.store.statement("SELECT id FROM arms WHERE key = ?");
@@ -95,23 +95,22 @@ export class Wanted {
     for (const place of this.options.seeds.keys()) this.count(place);
   }
 
-  /** All that is missing, seed by seed. */
+  /** All missing jobs, seed by seed. */
   all(): Generator<MissingJob> {
     const { code, seeds, ownCells } = this.options;
     return this.store.missing(code, seeds, ARMS_MAX, ownCells);
   }
 
   /**
-   * What is to be simulated next so that the first seeds are complete soon; `undefined` where that depends on what workers are at.
-   * Ahead of them only those are simulated that will hardly be dropped.
-   * @param complete so many seeds are complete
+   * The next job, earliest seeds first; `undefined` if that depends on running jobs. Only arms unlikely to be eliminated run ahead.
+   * @param complete number of completed seeds
    */
   next(complete: number): MissingJob | undefined {
     const { code, seeds, workers, ownCells } = this.options;
     for (let place = complete; place < Math.min(seeds.length, complete + AHEAD * workers); place++) {
       for (const job of this.store.missing(code, [seeds[place]!], ARMS_MAX, ownCells)) {
         const free = job.arms.filter(({ id }) => this.isFree(id, place, complete));
-        // Who says most takes longest, and mostly stands first: the others then tell something soon.
+        // The chattiest, slowest protocols are usually listed first, so start from the end for early results.
         const arms = place === 0 ? free.slice(-Math.ceil(this.arms / workers / FIRST_JOBS)) : free;
         if (arms.length === 0) continue;
         for (const { id } of arms) this.given.add(`${place} ${id}`);
@@ -121,7 +120,6 @@ export class Wanted {
     return undefined;
   }
 
-  /** Whether workers are at something that {@link next} gave. */
   get isAtWork(): boolean {
     return this.given.size > 0;
   }
@@ -138,7 +136,7 @@ export class Wanted {
     return arms;
   }
 
-  /** Counts again what has ended over a seed, without those that were dropped before. */
+  /** Recounts a seed's ended simulations, excluding arms eliminated earlier. */
   private count(place: number): void {
     const { code, seeds } = this.options;
     const [done = 0] = this.store.counts(code, [seeds[place]!]).doneBySeed;
@@ -148,13 +146,13 @@ export class Wanted {
   }
 }
 
-/** Which arms of a sweep get no further worlds, since they are clearly beaten. */
+/** Stops simulating arms that are clearly beaten. */
 export class Dropping {
   private readonly beatenIn: NonNullable<SweepOptions["beatenIn"]>;
   private readonly wanted: Wanted;
-  /** How many worlds each of them got, by their ids. */
+  /** Number of seeds each eliminated arm got, by id. */
   private dropped: ReadonlyMap<string, number> = new Map();
-  /** Ids of arms that were dropped too early: they stay. */
+  /** Arms that were eliminated prematurely; they are never eliminated again. */
   private readonly recalled = new Set<string>();
 
   constructor(beatenIn: NonNullable<SweepOptions["beatenIn"]>, wanted: Wanted) {
@@ -163,8 +161,8 @@ export class Dropping {
   }
 
   /**
-   * Later worlds may show that an arm was dropped too early: it then gets all.
-   * @returns how many seeds are complete without it; `undefined` where there is none
+   * Reinstates arms that later seeds show were eliminated prematurely.
+   * @returns the new number of completed seeds; `undefined` if no arm was reinstated
    */
   recall(study: Study): number | undefined {
     const beaten = this.beatenIn(study, FAR_WORLDS);
@@ -175,7 +173,7 @@ export class Dropping {
     return Math.min(...wrong.map(([, worlds]) => worlds));
   }
 
-  /** Gives arms that are clearly beaten by now no further worlds. */
+  /** Eliminates the arms that are clearly beaten so far. */
   drop(study: Study): void {
     const ids = [...this.beatenIn(study, FAR_WORLDS)].filter((id) => !this.recalled.has(id));
     this.dropped = new Map(ids.map((id) => [id, this.dropped.get(id) ?? study.seeds.length]));

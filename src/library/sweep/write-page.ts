@@ -1,4 +1,4 @@
-/** Writes the page of a study into its folder. */
+/** Writes a study's report page into its folder. */
 import { filesOf } from "../../../reports/study/page.ts";
 import type { StudyView } from "../../../reports/study/view.ts";
 import { writeOwn } from "../own-files.ts";
@@ -10,15 +10,16 @@ import { missedWorld } from "./missed-world.ts";
 import { studyScenario } from "./study-scenario.ts";
 
 export interface StudyPageOptions {
-  /** The scenario file whose logs travel with the page; left out: none do. */
+  /** The scenario file whose logs are embedded in the page, if any. */
   readonly logsOf?: string | undefined;
-  /** Whether faults were tried just now: what they do is then kept for the next page. */
+  /** A fault study has just run; save its summary for later pages. */
   readonly hasNewFaults?: boolean | undefined;
 }
 
 /**
- * @throws {FolderError} where the folder takes nothing: it says how to have the page later
- * @throws {SweepStoreError} where somebody else's files are in the way
+ * Writes the page.
+ * @throws {FolderError} if the folder is not writable
+ * @throws {SweepStoreError} if user files are in the way
  */
 export async function writeStudyPage(
   folder: string,
@@ -40,7 +41,7 @@ export async function writeStudyPage(
   }
 }
 
-/** The same; where the folder takes nothing, that is told, and what was found is not lost. @throws {SweepStoreError} as above */
+/** Like {@link writeStudyPage}, but only warns if the folder is not writable. */
 export async function writePageOrTell(
   folder: string,
   view: StudyView,

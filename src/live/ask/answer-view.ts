@@ -1,4 +1,4 @@
-/** What a change changes, in a sentence and in a table with the new answer beside the old one. */
+/** Shows the effect of what-if changes: a sentence, and a table of new and baseline results. */
 import { button, make, say } from "../dom.ts";
 import type { Judged, Scene } from "../messages.ts";
 import {
@@ -16,14 +16,13 @@ import {
 import { changeWords, differenceWords } from "./difference.ts";
 import type { Change } from "./state.ts";
 
-/** What is shown. */
 export interface Answers {
   readonly changes: readonly Change[];
-  /** Of the scenario with these changes. */
+  /** Results with the changes. */
   readonly now: Course;
-  /** Of the scenario as it is. */
+  /** Results of the unchanged scenario. */
   readonly before: Course;
-  /** What was moved last, and why it cannot be simulated: the answers are then those before. */
+  /** The latest changes, if they cannot be simulated; the other fields then show the previous state. */
   readonly refused?: { readonly changes: readonly Change[]; readonly problems: readonly string[] } | undefined;
 }
 
@@ -34,20 +33,21 @@ export type OnScene = (scene: Scene) => void;
 export interface AnswerView {
   readonly element: HTMLElement;
   readonly show: (answers: Answers) => void;
-  /** On narrow screens, the answer stands below the setting in this place of their list. */
+  /** On narrow screens, moves the result below the setting with this index. */
   readonly follow: (setting: number) => void;
 }
 
 /**
- * @param unlike what is different from the advice that led here; left out: nothing
- * @param onScene hears which missed alarm is to be watched; left out: none can be
+ * Creates the view.
+ * @param unlike how the scenario differs from the advice it came from
+ * @param onScene enables "Watch" buttons for missed alarms
  */
 export function createAnswerView(unlike?: string, onScene?: OnScene): AnswerView {
   const result = make("p", { class: "ask-headline" });
   const sure = make("p", { class: "ask-sure" });
   const bar = make("progress", { max: "1", "aria-label": "Simulated so far" });
   const trouble = make("p", { class: "ask-trouble", role: "alert" });
-  // Read out when it changes, as a whole.
+  // Screen readers announce it as a whole.
   const said = make("div", { role: "status", "aria-atomic": "true" }, result, sure);
   const table = make("table");
   const figures = make("div", { class: "scroll" }, table);
@@ -55,7 +55,7 @@ export function createAnswerView(unlike?: string, onScene?: OnScene): AnswerView
   const more = make("details", {}, make("summary", {}, "More about this answer"), details);
   const note = make("p", { class: "ask-soft", ...(unlike === undefined && { hidden: "" }) }, unlike ?? "");
   const panel = make("section", { class: "ask-panel" }, trouble, said, bar, note);
-  /** The answers in the table: while a world is simulated, it stays as it is. */
+  /** The results last rendered, to skip redrawing on mere progress. */
   let drawn: readonly (Judged | undefined)[] = [];
   return {
     element: make("div", { class: "ask-answer" }, panel, figures, more),
@@ -81,7 +81,7 @@ export function createAnswerView(unlike?: string, onScene?: OnScene): AnswerView
       const shown = isAwaited ? former : (pair?.now ?? judged);
       const beside = pair?.before ?? former;
       figures.hidden = shown === undefined;
-      // What breaks once would be told there as if it came back again and again.
+      // The details would treat a one-off fault as recurring.
       more.hidden = judged === undefined || broken !== undefined;
       if (shown === undefined || (shown === drawn[0] && beside === drawn[1] && judged === drawn[2])) return;
       drawn = [shown, beside, judged];
@@ -98,7 +98,6 @@ function refusalWords({ changes, problems }: NonNullable<Answers["refused"]>): s
   return `${changeWords(changes)}: this cannot be simulated. ${problems.join(" ")} What follows is the answer before.`;
 }
 
-/** Screen readers read out what is written, even if it is the same again. */
 function write(place: HTMLElement, text: string): void {
   say(place, text);
   place.hidden = text === "";
@@ -146,7 +145,7 @@ function figureOf({ now, before, note }: Compared): readonly (Node | string)[] {
   return more === undefined ? [now] : [make("b", {}, now), make("small", {}, more)];
 }
 
-/** What the numbers say already. */
+/** Hidden from screen readers, since it repeats the numbers. */
 function barOf(length: number | null, className: string): HTMLElement {
   const bar = make("span", { class: className, "aria-hidden": "true", ...(length === null && { hidden: "" }) });
   bar.style.width = `${100 * (length ?? 0)}%`;

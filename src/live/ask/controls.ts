@@ -1,32 +1,33 @@
-/** Sliders, switches and lists that move settings. */
+/** Sliders, radio buttons and drop-down lists for the what-if settings. */
 import { make } from "../dom.ts";
 import type { MovableSetting } from "../messages.ts";
 import { withoutStart } from "./difference.ts";
 import { isThere, type State } from "./state.ts";
 
-/** The controls of a scenario's settings. */
 export interface Controls {
   readonly element: HTMLElement;
-  /** Shows what is chosen, and hides what is not there now. */
+  /** Displays the chosen steps and hides settings that do not apply. */
   readonly show: (state: State) => void;
 }
 
 type OnMove = (setting: number, step: number) => void;
 
-/** One control. */
 interface Control {
   readonly element: HTMLElement;
   readonly show: (step: number) => void;
 }
 
-/** @param onMove hears each move, also while a slider is drawn */
+/**
+ * Creates a control for each setting.
+ * @param onMove called on every change, also while a slider is dragged
+ */
 export function createControls(settings: readonly MovableSetting[], onMove: OnMove): Controls {
   const all = settings.map((setting, i) => {
     const move = (step: number) => onMove(i, step);
     if (setting.isOrdered) return slider(setting, move);
     return setting.steps.length === 2 ? switched(setting, move) : list(setting, move);
   });
-  // The answer finds its place among them by the same number.
+  // The result panel uses the same CSS order to sit below a control.
   for (const [i, control] of all.entries()) control.element.style.order = String(i);
   return {
     element: make("div", { class: "ask-settings" }, ...all.map((control) => control.element)),
@@ -39,7 +40,6 @@ export function createControls(settings: readonly MovableSetting[], onMove: OnMo
   };
 }
 
-/** What a setting means, where that is said. */
 function aboutOf({ about }: MovableSetting): readonly HTMLElement[] {
   return about === undefined ? [] : [make("small", { class: "ask-about" }, about)];
 }
@@ -48,7 +48,7 @@ function slider(setting: MovableSetting, move: (step: number) => void): Control 
   const { name, steps, own } = setting;
   const value = make("output");
   const [first, last] = [steps[0]!.label, steps.at(-1)!.label];
-  // The value above has all words.
+  // Shortened, since the value above shows the full label.
   const former = make("small", {}, `it is ${withoutStart(steps[own]!.label, own === 0 ? last : first)}`);
   const [least, most] = [withoutStart(first, last), withoutStart(last, first)].map((end) => make("small", {}, end));
   const input = make("input", {
@@ -78,7 +78,7 @@ function slider(setting: MovableSetting, move: (step: number) => void): Control 
   };
 }
 
-/** Names of radio buttons, each group's own. */
+/** For unique group names. */
 let groups = 0;
 
 function switched({ name, steps }: MovableSetting, move: (step: number) => void): Control {

@@ -1,21 +1,20 @@
-/** An answer that grows surer simulation by simulation, and what is said of it. */
+/** Accumulates the engine's results for a what-if comparison, and turns them into table rows and status text. */
 import type { Answer, Judged, JudgedRow, Scene } from "../messages.ts";
 import type { Change } from "./state.ts";
 
-/** How far a question has come. */
 export interface Course {
-  /** The answers so far, by how many worlds they rest on: 0 for a first look. */
+  /** Results by number of seeds; 0 is the preview. */
   readonly answers: ReadonlyMap<number, Judged>;
-  /** Share of the simulation that is done, 0 … 1. */
+  /** Fraction done. */
   readonly done: number;
   readonly isOver: boolean;
-  /** Why there is no answer. */
+  /** Errors that prevent a result. */
   readonly problems: readonly string[];
 }
 
 export const BEGUN: Course = { answers: new Map(), done: 0, isOver: false, problems: [] };
 
-/** The course after one more answer of the engine. */
+/** Returns the progress after one more response. */
 export function further(course: Course, answer: Answer): Course {
   switch (answer.kind) {
     case "judged":
@@ -31,17 +30,17 @@ export function further(course: Course, answer: Answer): Course {
   }
 }
 
-/** Without the place in a file or command, which a page does not have. */
+/** Removes the file position or flag, which means nothing on a page. */
 function plainly(problem: string): string {
   return problem.replace(/^(?:--\S+ (?:'[^']*'|\S+)|scenario\.yaml(?::\d+)*) /, "");
 }
 
-/** The surest answer; `undefined` before the first. */
+/** Returns the result with the most seeds, if any. */
 export function latest({ answers }: Course): Judged | undefined {
   return answers.get(Math.max(...answers.keys()));
 }
 
-/** Two answers that rest on the same worlds, the surest that there are: others differ by chance, too. */
+/** Returns the latest pair of results based on the same seeds; other pairs would also differ randomly. */
 export function matched(now: Course, before: Course): { readonly now: Judged; readonly before: Judged } | undefined {
   const worlds = Math.max(...[...now.answers.keys()].filter((one) => before.answers.has(one)));
   const [a, b] = [now.answers.get(worlds), before.answers.get(worlds)];
@@ -50,7 +49,7 @@ export function matched(now: Course, before: Course): { readonly now: Judged; re
 
 const roughly = ({ lasts }: Judged) => `A rough answer: only the first ${lasts} are simulated. It grows surer here.`;
 
-/** How sure the answer is, in a sentence. */
+/** Describes how certain the result is. */
 export function sureness(course: Course): string {
   const judged = latest(course);
   if (judged === undefined) return course.isOver ? "There is no answer." : "Simulating …";
@@ -60,7 +59,7 @@ export function sureness(course: Course): string {
   return course.isOver ? `Still not certain after ${simulations}.` : `Not certain yet, after ${simulations}.`;
 }
 
-/** What a comparison with the old answer rests on. Verdicts are certain of who is best, not of what a change changes. */
+/** Describes the sample size of a comparison. It claims no certainty, which is only tested for the ranking of protocols. */
 export function comparisonBasis(judged: Judged): string {
   return judged.worlds === 0 ? roughly(judged) : `Compared over ${simulationsIn(judged)} of ${judged.lasts} each.`;
 }
@@ -69,32 +68,31 @@ function simulationsIn({ worlds }: Judged): string {
   return `${worlds} ${worlds === 1 ? "simulation" : "simulations"}`;
 }
 
-/** One figure of a protocol, now and before. */
+/** One metric of a protocol, after and before the changes. */
 export interface Compared {
   readonly now: string;
-  /** Left out: nothing was changed, or the old answer is not there yet. */
+  /** Absent without changes, or while the baseline is pending. */
   readonly before?: string;
-  /** To be said instead of that. */
+  /** Shown instead of `before`. */
   readonly note?: string;
 }
 
 export interface ComparedRow {
   readonly label: string;
-  /** Battery life, or what else is compared. */
+  /** Battery life, or whichever metric is compared. */
   readonly cost: Compared;
   readonly missed: Compared;
-  /** Where the protocol misses an alarm now; `null`: nowhere. */
+  /** A run with a missed alarm, or `null`. */
   readonly scene: Scene | null;
-  /** Lengths of bars, 0 … 1 of the longest: how long batteries last at least; `null`: not known. */
+  /** Worst-case battery life as a fraction of the longest; `null` if unknown. */
   readonly bar: number | null;
   readonly barBefore: number | null;
 }
 
 const NOT_KNOWN = "not known";
-/** Stands where there is no answer yet. */
 const AWAITED = "…";
 
-/** The old answer while there is no new one: nothing jumps about. */
+/** Builds rows with only the baseline, so that the layout is stable while new results are pending. */
 export function awaiting(before: Judged): readonly ComparedRow[] {
   return compared(before, before).map(({ label, cost, missed, bar }) => ({
     label,
@@ -107,9 +105,9 @@ export function awaiting(before: Judged): readonly ComparedRow[] {
 }
 
 /**
- * Each protocol with what it does now and did before, in today's order.
- * @param before left out: there is nothing to compare with
- * @param broken left out: nothing else breaks than before
+ * Builds a row per protocol, in the order of `now`.
+ * @param before the baseline, if any
+ * @param faults set if the faults were changed
  */
 export function compared(now: Judged, before?: Judged, broken?: Broken): readonly ComparedRow[] {
   const days = [...now.rows, ...(before?.rows ?? [])].map(({ leastDays }) => leastDays ?? 0);
@@ -136,22 +134,21 @@ export function compared(now: Judged, before?: Judged, broken?: Broken): readonl
   });
 }
 
-// What is said of batteries where something breaks. How long they last is reckoned from a run as if all of it came back again and again:
-// that says nothing of what breaks once.
+// Battery life is extrapolated as if the run repeated forever, which is wrong for a one-off fault.
 
-/** "passing": it is over after a while, and all that was changed: what it costs can be said. */
+/** "passing": the only change is temporary faults, so their cost can be stated. */
 export type Broken = "passing" | "lasting";
 
 const S_PER_H = 3600;
 
-/** `undefined` where nothing else breaks than before, or nothing is said of batteries. */
+/** Classifies a change of faults; `undefined` if there is none, or battery life is not compared. */
 export function brokenIn(changes: readonly Change[], { metric }: Pick<Judged, "metric">): Broken | undefined {
   const broken = changes.find(({ isPassing }) => isPassing !== undefined);
   if (broken === undefined || metric !== "life") return undefined;
   return broken.isPassing && changes.length === 1 ? "passing" : "lasting";
 }
 
-/** How long the network lives on what a passing fault takes, as `run --faults` has it: "19 h". */
+/** Formats the lifetime that a temporary fault costs, as in `run --faults`: "19 h". */
 export function lostLife(now: JudgedRow, before: JudgedRow, { durationS }: Pick<Judged, "durationS">): string {
   const hours = Math.round(((now.energyJ / before.energyJ - 1) * durationS) / S_PER_H);
   return hours >= 1 ? `${hours.toLocaleString("en")} h` : "less than 1 h";

@@ -1,9 +1,9 @@
-/** What a change changes, in one sentence: no more than is known. */
+/** Describes what-if changes and their effect in one sentence. */
 import type { Judged, JudgedRow } from "../messages.ts";
 import { type Broken, lostLife } from "./course.ts";
 import type { Change } from "./state.ts";
 
-/** "Listening every 125 ms instead of 250 ms"; "" where nothing was changed. */
+/** Formats changes: "Listening every 125 ms instead of 250 ms"; "" for none. */
 export function changeWords(changes: readonly Change[]): string {
   const words = changes.map(({ doing, label, before }, i) => {
     const start =
@@ -13,16 +13,15 @@ export function changeWords(changes: readonly Change[]): string {
   return words.join(", ");
 }
 
-/** What both amounts begin with is said once: "every 125 ms instead of 250 ms". */
+/** Drops the leading words that `before` shares with `label`: "every 125 ms instead of 250 ms". */
 export function withoutStart(before: string, label: string): string {
   const [own, other] = [before, label].map((text) => /^(\D*) (\d.*)$/.exec(text));
   return own && other && own[1] === other[1] ? own[2]! : before;
 }
 
 /**
- * What became of the best protocol for which it makes a difference, in the second half of a sentence; of the best of all where it makes none.
- * Both answers rest on the same worlds.
- * @param broken left out: nothing else breaks than before
+ * Formats the effect on the best protocol that is affected, or else on the best one. Both results must use the same seeds.
+ * @param faults set if the faults were changed
  */
 export function differenceWords(now: Judged, before: Judged, broken?: Broken): string {
   const pairs = before.rows.flatMap((old): readonly Pair[] => {
@@ -38,10 +37,9 @@ export function differenceWords(now: Judged, before: Judged, broken?: Broken): s
   return `${who}${[...cost, ...missedWords(pair, broken), ...unheardWords(pair), ...lost].join("; ")}.`;
 }
 
-/** A protocol now and before. */
 type Pair = readonly [now: JudgedRow, before: JudgedRow];
 
-/** Whether alarms are missed, or nodes not heard, that were before. */
+/** Whether missed alarms changed or more nodes became unreachable. */
 function isHarmed([now, before]: Pair): boolean {
   return now.alarms?.share !== before.alarms?.share || now.unheard > before.unheard;
 }
@@ -51,7 +49,7 @@ function unheardWords([{ unheard }, before]: Pair): readonly string[] {
   return [unheard === 1 ? "1 node is not heard again" : `${unheard} nodes are not heard again`];
 }
 
-/** Lives no further apart are not told apart, as in verdicts: boards differ by as much. */
+/** Lifetimes within this margin count as equal, as in conclusions: boards vary by as much. */
 const MARGIN = 0.05;
 
 function isSameCost([now, before]: Pair): boolean {
@@ -88,10 +86,10 @@ function missedWords(pair: Pair, broken: Broken | undefined): readonly string[] 
   return [`alarms missed: ${now.of === before.of ? count(now.missed) : own} instead of ${old}${chance}`];
 }
 
-/** So many worlds differ the same way by chance in 1 of 32 cases: the sign test, from both sides. */
+/** Two-sided sign test: six seeds agree by chance with probability 1/32. */
 const SURE_WORLDS = 6;
 
-/** Whether as many alarms may be missed as before, or that is not known. Both had the same alarms, world by world. */
+/** Whether the change in missed alarms is unknown or may be random. Runs are paired by seed. */
 function mayBeChance([now, before]: Pair): boolean {
   const [range, rangeBefore] = [now.missedRange, before.missedRange];
   if (range === null || rangeBefore === null) return true;

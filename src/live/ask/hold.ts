@@ -1,22 +1,22 @@
-/** Keeps a control under the finger that touches it, while a film above it becomes higher or lower. */
+/** Scroll anchoring: keeps a control under the user's finger while the animation above it changes height. */
 
 const TOUCHES = ["pointerdown", "click", "input"] as const;
-/** Who does this wants to be elsewhere. A touch that begins to scroll is cancelled. */
+/** A touch that starts scrolling fires `pointercancel`. */
 const LEAVES = ["wheel", "pointercancel", "keydown"] as const;
 
 interface Held {
   readonly element: Element;
-  /** Its distance from the window's upper edge, px. */
+  /** Distance from the top of the viewport, px. */
   readonly top: number;
-  /** How far the page was scrolled then, px. */
+  /** Scroll position at that time, px. */
   readonly scrolled: number;
 }
 
 /**
- * Holds the control that was touched last where it is in the window, until something else is touched, or the page is scrolled. Browsers
- * that do so by themselves lose it when what is above it is replaced.
- * @param controls selects what can be held
- * @returns what ends it
+ * Keeps the last touched control at its viewport position until the user touches something else or scrolls. Native scroll anchoring fails
+ * when the content above is replaced.
+ * @param controls CSS selector of the controls
+ * @returns a function that stops anchoring
  */
 export function holdTouched(place: HTMLElement, controls: string): () => void {
   const ended = new AbortController();
@@ -25,7 +25,7 @@ export function holdTouched(place: HTMLElement, controls: string): () => void {
   let held: Held | undefined;
   const hold = (element: Element | null, top = element?.getBoundingClientRect().top ?? 0) => {
     held = element === null ? undefined : { element, top, scrolled: scrollY };
-    // Browsers that do the same would move it twice.
+    // Native anchoring would move it twice.
     style.overflowAnchor = held === undefined ? "" : "none";
   };
   const take = ({ target }: Event) => {
@@ -39,7 +39,7 @@ export function holdTouched(place: HTMLElement, controls: string): () => void {
     scrollBy({ top: awayPx, behavior: "instant" });
     hold(held.element, held.top);
   };
-  /** Scrolled by somebody, or by what reads the page to them, it is held where it is then. */
+  /** Follows scrolling by the user or a screen reader. */
   const follow = () => {
     if (held !== undefined) hold(held.element, held.top - (scrollY - held.scrolled));
   };

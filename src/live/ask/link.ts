@@ -1,25 +1,25 @@
 /**
- * Scenarios in links: the part after `#`, which no server sees. What a link brings is data, and checked as such. Files do not travel in
- * links: a log may be private, and is long.
+ * Encodes a scenario in the URL fragment, which is never sent to a server. Decoded content is validated as untrusted data. Input files are
+ * not included: logs are long and may be private.
  */
 import type { Asked, SettingsShown } from "../messages.ts";
 
 const KEY = "#ask=";
 const PACKING = "deflate-raw";
-/** Characters of a link, and bytes of what it unfolds to. Own choice: far more than anybody's scenario has. */
+/** Our choice: far more than any real scenario needs. */
 const LONGEST_LINK = 32_768;
 const LONGEST_TEXT = 262_144;
-/** What a link may ask a page to simulate. Own choice: as many nodes as a page can draw, for a month. */
+/** Our choice: as many nodes as a page can draw, for a month. */
 const MOST_NODES = 2000;
 const MOST_DAYS = 31;
 const DAY_US = 86_400_000_000;
 
-/** Whether an address brings a scenario. @param hash as `location.hash` */
+/** Whether `location.hash` carries a scenario. */
 export function bringsScenario(hash: string): boolean {
   return hash.startsWith(KEY);
 }
 
-/** The end of an address that brings this scenario; `undefined` where it needs files, or is too long. */
+/** Returns the URL fragment for a scenario; `undefined` if it needs files or is too long. */
 export async function linkTo({ scenario, set = [], moved, seed, files = {} }: Asked): Promise<string | undefined> {
   const text = new TextEncoder().encode(JSON.stringify({ scenario, set, moved, seed }));
   if (Object.keys(files).length > 0 || text.length > LONGEST_TEXT) return undefined;
@@ -30,7 +30,7 @@ export async function linkTo({ scenario, set = [], moved, seed, files = {} }: As
   return link.length > LONGEST_LINK ? undefined : link;
 }
 
-/** The scenario that an address brings; `undefined` where it is damaged or too long. */
+/** Decodes a URL fragment; `undefined` if it is corrupt or too long. */
 export async function askedIn(hash: string): Promise<Asked | undefined> {
   if (!bringsScenario(hash) || hash.length > LONGEST_LINK) return undefined;
   try {
@@ -43,7 +43,7 @@ export async function askedIn(hash: string): Promise<Asked | undefined> {
   }
 }
 
-/** The text, unless it is too long: a short link may unfold to gigabytes. */
+/** Returns `undefined` beyond the size limit, since a short link may decompress to gigabytes. */
 async function unfolded(stream: ReadableStream<Uint8Array>): Promise<string | undefined> {
   const decoder = new TextDecoder("utf-8", { fatal: true });
   const reader = stream.getReader();
@@ -69,7 +69,7 @@ function checked(data: unknown): Asked | undefined {
   return { scenario, set, ...(moved > 0 && { moved }), ...(seed !== undefined && { seed }) };
 }
 
-/** Why a scenario from a link is not simulated; `undefined` where nothing speaks against it. */
+/** Returns why a linked scenario is too large to simulate, if it is. */
 export function tooMuch({ nodes, durationUs }: SettingsShown): string | undefined {
   if ((nodes ?? 0) > MOST_NODES)
     return `It has ${nodes} sensors. Links may bring ${MOST_NODES}: save the scenario, and run it in a terminal.`;

@@ -1,4 +1,4 @@
-/** Puts "what if?" into a page: settings to move, and the answer that follows. */
+/** The what-if panel: controls for a scenario's settings, and the simulated effect of changing them. */
 import { button, dress, make } from "../dom.ts";
 import type { Asked, Engine, FaultEntry } from "../messages.ts";
 import { createAnswerView, type OnScene } from "./answer-view.ts";
@@ -21,24 +21,27 @@ import {
 import { STYLE } from "./style.ts";
 import { createTakeAlong } from "./take-along.ts";
 
-/** How long a control has to rest before the world is simulated. Own choice: somebody who goes on does not notice it. */
+/** Delay from the last input to simulation. Our choice: too short to notice. */
 const REST_MS = 250;
 
-/** Questions in a page: called, they end, and leave their place empty. */
+/** Handle of a mounted panel. Calling it unmounts the panel. */
 export interface Asking {
   (): void;
-  /** Simulates the world with nodes in other places, in their order, and with gateways that were added. */
+  /** Simulates with new node positions, in node order, and any added gateways. */
   readonly place: (nodes: readonly Placed[]) => void;
-  /** Simulates the world with other faults. @param before what went wrong until now */
+  /**
+   * Simulates with other faults.
+   * @param before the previous faults
+   */
   readonly strike: (faults: readonly FaultEntry[], before: readonly FaultEntry[]) => void;
 }
 
 type Changing = (state: State) => State;
 
 /**
- * Shows what of a scenario can be moved, and begins to judge it as it is.
- * @param onAsked hears what is asked after each move, for a film of the same world
- * @param onScene hears which missed alarm of the table somebody wants to watch; left out: the table leads nowhere
+ * Mounts the panel and starts simulating the baseline.
+ * @param onAsked called after each change, to update the animation
+ * @param onScene enables "Watch" buttons for missed alarms
  */
 export function mountAsk(
   place: HTMLElement,
@@ -52,7 +55,7 @@ export function mountAsk(
   const said = make("p", { role: "status" }, "The scenario is being read …");
   place.append(said);
   let begun: ReturnType<typeof begin> | undefined;
-  /** Changes from before the settings were known. */
+  /** Changes made before the settings arrived. */
   const early: Changing[] = [];
   const questions = new Questions(engine, () => begun?.show());
   const asked = unmoved(given);
@@ -64,7 +67,7 @@ export function mountAsk(
     begun = begin(place, { own, first: restored(own, given) }, questions, { onAsked, onScene });
     for (const change of early.splice(0)) begun.change(change);
   });
-  // The answer does not wait for the settings.
+  // Start simulating without waiting for the settings.
   questions.want(...(asked === given ? [asked] : [given, asked]));
   const end = () => {
     stop();
@@ -90,15 +93,15 @@ interface Hearers {
 }
 
 interface Begun {
-  /** The scenario as it is. */
+  /** The unchanged scenario. */
   readonly own: State;
-  /** As somebody has moved it already. */
+  /** With the changes it was opened with. */
   readonly first: State;
 }
 
 function begin(place: HTMLElement, { own, first }: Begun, questions: Questions, { onAsked, onScene }: Hearers) {
   let state = first;
-  /** Shown while something else is refused. */
+  /** Shown while the current state is rejected. */
   let answered = own;
   let resting: ReturnType<typeof setTimeout> | undefined;
   const view = createAnswerView(own.asked.unlike, onScene);

@@ -1,4 +1,4 @@
-/** A scenario that a link brought: shown first, and simulated only if somebody says so. */
+/** Previews a scenario from a shared link, and simulates it only after confirmation. */
 import { dress, make } from "../dom.ts";
 import type { Asked, Engine } from "../messages.ts";
 import { changeWords } from "./difference.ts";
@@ -7,10 +7,9 @@ import { asItIs, changesIn, restored, unmoved } from "./state.ts";
 import { STYLE } from "./style.ts";
 
 /**
- * Says what the address brings, where {@link bringsScenario} says that it brings something.
- * @param hash as `location.hash`
- * @param onTaken hears the scenario if it is to be simulated
- * @returns what ends it, and empties the place
+ * Shows the scenario in `hash` (`location.hash`).
+ * @param onAccept called if the user chooses to simulate it
+ * @returns a function that removes the preview
  */
 export function offerLinked(
   place: HTMLElement,
@@ -57,7 +56,7 @@ export function offerLinked(
       const reason = tooMuch(answer);
       said.textContent = reason ?? "A link brought this scenario. Nothing has been simulated yet.";
       take.disabled = reason !== undefined;
-      // Without room below, a short page could not bring it to the top.
+      // A short page could not otherwise scroll it to the top.
       place.style.minHeight = "100vh";
       place.scrollIntoView({ block: "start" });
     });
@@ -65,7 +64,6 @@ export function offerLinked(
   return end;
 }
 
-/** For those who want to know exactly. */
 function textsOf({ scenario, set = [], seed }: Asked): HTMLElement {
   const changes = [...set, ...(seed === undefined ? [] : [`seed=${seed}`])];
   const text = make("pre", { class: "ask-text", tabindex: "0" }, make("code", {}, scenario));

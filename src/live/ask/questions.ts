@@ -1,28 +1,24 @@
-/**
- * Asks the engine for answers, one at a time, so that none slows the other down: what is moved comes first, then the scenario as it is. What
- * was answered once is kept.
- */
+/** Runs comparisons on the engine one at a time, alternating between the changed scenario and the baseline, and caches their results. */
 import type { Answer, Asked, Engine } from "../messages.ts";
 import { BEGUN, type Course, further, latest } from "./course.ts";
 
-/** Most worlds of an answer, as `npm start` simulates. */
+/** As in `npm start`. */
 const WORLDS = 20;
 
-/** Worlds after which it is another question's turn. Own choice: doubled, since each turn costs what other workers have begun. */
+/** Seed counts at which the next comparison gets its turn. Our choice: doubling, since each switch discards work in progress. */
 const TURNS = [0, 2, 4, 8, 16];
 
-/** How many turns a question has had. */
 function stageOf(course: Course): number {
   const worlds = latest(course)?.worlds ?? -1;
-  // Where nobody had a first look, there is nothing to compare until the other question has come as far.
+  // Without a preview, there is nothing to compare until the other comparison catches up.
   const isAhead = worlds > 0 && !course.answers.has(0);
   return TURNS.filter((turn) => turn <= worlds).length + (isAhead ? 1 : 0);
 }
 
-/** What a page knows already, by what was asked: also after its questions were closed and opened again. */
+/** Survives closing and reopening the panel. */
 const known = new WeakMap<Engine, Map<string, Course>>();
 
-/** Numbers of logs and other files: too long to be compared letter by letter. */
+/** Input files are too long for a cache key, so they are keyed by identity. */
 const numbers = new WeakMap<object, number>();
 let last = 0;
 
@@ -35,11 +31,10 @@ export class Questions {
   readonly #engine: Engine;
   readonly #onCourse: () => void;
   readonly #courses: Map<string, Course>;
-  /** The most wanted first. */
+  /** Highest priority first. */
   #wanted: readonly Asked[] = [];
   #active: { readonly key: string; end: () => void } | undefined;
 
-  /** @param onCourse hears when an answer has come further */
   constructor(engine: Engine, onCourse: () => void) {
     this.#engine = engine;
     this.#onCourse = onCourse;
@@ -47,12 +42,11 @@ export class Questions {
     known.set(engine, this.#courses);
   }
 
-  /** What is known of a question. */
   courseOf(asked: Asked): Course {
     return this.#courses.get(keyOf(asked)) ?? BEGUN;
   }
 
-  /** Asks these questions and no others, the first one first; by turns, so that answers can be compared while they grow surer. */
+  /** Replaces the scheduled comparisons, highest priority first. They take turns, so that partial results can be compared. */
   want(...wanted: readonly Asked[]): void {
     this.#wanted = wanted;
     this.#next();
@@ -64,7 +58,7 @@ export class Questions {
     const next = open[stages.indexOf(Math.min(...stages))];
     const key = next && keyOf(next);
     if (this.#active !== undefined) {
-      // Its worker takes the next question: it is warm.
+      // Wait for it to end, so that its warm worker runs the next one.
       if (this.#active.key !== key) this.#active.end();
     } else if (next !== undefined) this.#ask(next, key!);
   }
@@ -88,7 +82,7 @@ export class Questions {
   }
 }
 
-/** Scenes bring the files along each time: one copy is enough. */
+/** Replaces each scene's copy of the input files with one shared reference. */
 function sharing(answer: Answer, { files }: Asked): Answer {
   if (answer.kind !== "judged" || files === undefined) return answer;
   const rows = answer.rows.map((row) =>

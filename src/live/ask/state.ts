@@ -1,36 +1,39 @@
-/** What somebody has moved, and what is to be simulated for it. */
+/** State of the what-if panel, and its conversion to scenario overrides. */
 import type { Asked, FaultEntry, MovableSetting, SettingsShown, ShownNode } from "../messages.ts";
 
-/** A scenario with the steps to which its settings are moved. */
+/** A scenario with the user's changes. */
 export interface State {
   readonly asked: Asked;
   readonly shown: SettingsShown;
-  /** A step for each setting. */
+  /** Step index for each setting. */
   readonly chosen: readonly number[];
-  /** Left out: nodes stand where the scenario puts them. */
+  /** Node positions, if moved. */
   readonly placed?: readonly Placed[];
-  /** Further changes that a link brought, as after `--set`: such as where somebody else has put nodes. */
+  /** Other `--set` overrides from a shared link, such as node positions. */
   readonly brought?: readonly string[];
-  /** What goes wrong, as `faults` of a scenario; left out: what the scenario says. */
+  /** The `faults` setting as JSON, if changed. */
   readonly faults?: string;
-  /** What it says itself, where that is known. */
+  /** The scenario's original `faults`, if known. */
   readonly ownFaults?: string;
 }
 
-/** Where a node was put, m. */
+/** In metres. */
 export type Placed = Pick<ShownNode, "role" | "x" | "y">;
 
-/** The scenario as it is. */
+/** Returns the state without changes. */
 export function asItIs(asked: Asked, shown: SettingsShown): State {
   return { asked, shown, chosen: shown.settings.map(({ own }) => own) };
 }
 
-/** The scenario before somebody moved its settings. */
+/** Removes the what-if overrides from a spec. */
 export function unmoved({ moved = 0, ...asked }: Asked): Asked {
   return moved === 0 ? asked : { ...asked, set: asked.set!.slice(0, -moved) };
 }
 
-/** The scenario as it is, with its settings where somebody has moved them. @param own as it is */
+/**
+ * Rebuilds the state from a spec's what-if overrides.
+ * @param own the baseline state
+ */
 export function restored(own: State, { set = [], moved = 0 }: Asked): State {
   const left = new Set(moved === 0 ? [] : set.slice(-moved));
   const { settings } = own.shown;
@@ -49,7 +52,7 @@ export function restored(own: State, { set = [], moved = 0 }: Asked): State {
   };
 }
 
-/** Places and faults are for the nodes that there were: of another number, they are as the scenario has them. */
+/** Sets a setting to a step. Changing the node count resets positions and faults. */
 export function moved({ placed, brought, faults, ...state }: State, setting: number, step: number): State {
   const decidesNumber = state.shown.settings[setting]!.steps.some(({ set }) =>
     set.some((one) => one.startsWith("nodes.count=")),
@@ -63,12 +66,15 @@ export function moved({ placed, brought, faults, ...state }: State, setting: num
   };
 }
 
-/** With nodes where somebody has put them, and gateways that somebody has added. */
+/** Sets the node positions, including any added gateways. */
 export function withPlaces({ brought: _replaced, ...state }: State, placed: readonly Placed[]): State {
   return { ...state, placed };
 }
 
-/** With other faults. @param before what went wrong until now */
+/**
+ * Sets the faults.
+ * @param before the previous faults
+ */
 export function withFaults(
   { faults: old, ownFaults, ...state }: State,
   faults: readonly FaultEntry[],
@@ -79,23 +85,23 @@ export function withFaults(
   return { ...state, ...(own !== undefined && { ownFaults: own }), ...(now !== own && { faults: now }) };
 }
 
-/** Whether a setting is there: relays on batteries have a listening interval, sleeping sensors a poll interval. */
+/** Whether a setting applies: battery relays have a listening interval, sleepy leaves a poll interval. */
 export function isThere({ shown, chosen }: State, setting: number): boolean {
   const { onlyWith } = shown.settings[setting]!;
   return onlyWith === undefined || chosen[onlyWith.setting] === onlyWith.step;
 }
 
 export interface Change {
-  /** Begins a sentence about it: "listening", "battery". */
+  /** Start of the sentence: "listening", "battery". */
   readonly doing: string;
   readonly label: string;
-  /** Left out: that is said by the label. */
+  /** The previous value, unless the label implies it. */
   readonly before?: string;
-  /** Of what breaks: whether all of it is over after a while. Left out: it is a setting. */
+  /** For faults only: whether they are all temporary. */
   readonly isPassing?: boolean;
 }
 
-/** What differs from the scenario. */
+/** Lists the differences from the scenario. */
 export function changesIn(state: State): readonly Change[] {
   const moved = stepsIn(state).flatMap(({ setting: { name, doing = name, steps, own }, step }) =>
     step === own ? [] : [{ doing, label: steps[step]!.label, before: steps[own]!.label }],
@@ -120,7 +126,7 @@ export function changesIn(state: State): readonly Change[] {
   ];
 }
 
-/** Whether faults were only added, and each of them strikes once and is over after a while. */
+/** Whether faults were only added, each one-off and temporary. */
 function isPassing({ faults = "[]", ownFaults = "[]" }: State): boolean {
   const entriesIn = (text: string) => JSON.parse(text) as readonly FaultEntry[];
   const own = new Set(entriesIn(ownFaults).map((entry) => JSON.stringify(entry)));
@@ -128,7 +134,7 @@ function isPassing({ faults = "[]", ownFaults = "[]" }: State): boolean {
   return own.size === 0 && added.every((entry) => entry.for !== undefined && entry.at !== undefined);
 }
 
-/** What is to be simulated. */
+/** Returns the spec to simulate. */
 export function askedIn(state: State): Asked {
   const steps = stepsIn(state).flatMap(({ setting, step }) => setting.steps[step]!.set);
   const set = [...steps, ...placesSet(state), ...faultsSet(state)];
@@ -136,20 +142,20 @@ export function askedIn(state: State): Asked {
   return { ...state.asked, set: [...(state.asked.set ?? []), ...set], moved: set.length };
 }
 
-/** What gives the same digests in a terminal. */
+/** Returns the shell command that gives the same digests. */
 export function commandIn(state: State): string {
   const typed = stepsIn(state).map(({ setting, step }) => setting.steps[step]!.typed);
-  // What a link brought may be anything: in quotes, shells leave it alone.
+  // Overrides from a link are untrusted, so quote them.
   const placed = [...placesSet(state), ...faultsSet(state)].map((one) => ` --set '${one.replaceAll("'", "'\\''")}'`);
   return [state.shown.command, ...typed, ...placed].join("");
 }
 
 const PLACEMENT = "nodes.placement=";
 const FAULTS = "faults=";
-/** Centimetres are as exact as anybody puts up a node, and keep the command short. */
+/** Centimetres are precise enough and keep the command short. */
 const CM = 100;
 
-/** Lengths have no sign: the field is moved so that its corner is at 0 m, 0 m. */
+/** Lengths cannot be negative, so the layout is shifted to start at (0, 0). */
 function placesSet({ placed, shown, brought = [] }: State): readonly string[] {
   if (placed === undefined) return brought;
   const [left, low] = [Math.min(...placed.map(({ x }) => x)), Math.min(...placed.map(({ y }) => y))];
@@ -159,7 +165,7 @@ function placesSet({ placed, shown, brought = [] }: State): readonly string[] {
   const gateways = placed.filter(({ role }) => role === "gateway");
   const nodes = placed.filter(({ role }) => role !== "gateway");
   return [
-    // Else a file says how many there are, which is no longer read.
+    // The count came from a file that is no longer read.
     ...(shown.nodes === null ? [`nodes.count=${nodes.length}`] : []),
     `nodes.gateways=${gateways.length}`,
     `${PLACEMENT}{kind: points,nodes: ${listOf(nodes)},gateways: ${listOf(gateways)}}`,
@@ -168,12 +174,12 @@ function placesSet({ placed, shown, brought = [] }: State): readonly string[] {
 
 function faultsSet({ faults, placed = [] }: State): readonly string[] {
   if (faults === undefined) return [];
-  // Once there is another, the only gateway has a number.
+  // With several gateways, "gateway" is named "gateway-1".
   const isOneOfSeveral = placed.filter(({ role }) => role === "gateway").length > 1;
   return [FAULTS + (isOneOfSeveral ? faults.replaceAll('"gateway"', '"gateway-1"') : faults)];
 }
 
-/** Those first on which others depend. */
+/** Settings that others depend on come first. */
 function stepsIn(state: State): readonly { readonly setting: MovableSetting; readonly step: number }[] {
   const { settings } = state.shown;
   const deciding = new Set(settings.map(({ onlyWith }) => onlyWith?.setting));

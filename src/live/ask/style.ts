@@ -1,4 +1,4 @@
-/** What the questions look like: the colours of the page where it has them. */
+/** CSS of the what-if panel. Uses the page's colour variables if defined. */
 export const STYLE = `
 .ask{--ask-ground:var(--background,#fff);--ask-ink:var(--ink,#1f2328);--ask-soft:var(--soft-ink,#57606a);--ask-faint:var(--grid,#e3e6ea);--ask-mark:var(--c0,#0072b2);color:var(--ask-ink)}
 .ask [hidden]{display:none!important}

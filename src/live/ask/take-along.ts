@@ -1,4 +1,4 @@
-/** What repeats an answer elsewhere: the scenario with a command, or a link. */
+/** Panel for reproducing a result elsewhere: scenario text, shell command and link. */
 import { make } from "../dom.ts";
 import type { Asked } from "../messages.ts";
 import { linkTo } from "./link.ts";
@@ -6,13 +6,13 @@ import { askedIn, commandIn, type State } from "./state.ts";
 
 export interface TakeAlong {
   readonly element: HTMLElement;
-  /** @param digests of the first world, by protocol, once they are known */
+  /** @param digests of the first seed by protocol, once known */
   readonly show: (state: State, digests?: { readonly [protocol: string]: string }) => void;
 }
 
 export function createTakeAlong(): TakeAlong {
   let state: State | undefined;
-  /** Ready before it is asked for: some browsers copy only what is there when the button is pressed. */
+  /** Computed in advance: some browsers allow copying only during the click. */
   let link: string | undefined;
   const command = make("code");
   const about = make("p");
@@ -65,7 +65,6 @@ export function createTakeAlong(): TakeAlong {
   };
 }
 
-/** Where the files have to lie that the scenario names. */
 function aboutFiles({ files = {} }: Asked): string {
   const names = Object.keys(files);
   const beside = names.length === 0 ? "" : `, with ${names.join(" and ")} beside it`;
@@ -80,7 +79,7 @@ function noteOn({ files = {} }: Asked, link: string | undefined): string {
   return `This page is a file on your disk, which the link opens on this computer only. Somebody else needs the file too: send ${name} along. Opened there, its address has to end as the link does, from “#ask=” on.`;
 }
 
-/** A button that copies a text, or shows it marked where copying is not allowed. @param shown holds the text, if the page has it */
+/** Creates a copy button. If the clipboard is unavailable, it selects the element `shown` instead. */
 function copyButton(label: string, text: () => Promise<string> | string, shown?: HTMLElement): HTMLButtonElement {
   const button = make("button", { type: "button" }, label);
   const say = (word: string) => {

@@ -1,4 +1,4 @@
-/** Logs and meshes that somebody gave to a page: what `resonance inspect` and `resonance advise` say of them. */
+/** Handles requests about uploaded logs and meshes: the page's `resonance inspect` and `resonance advise`. */
 import { count, duration } from "../../../reports/number.ts";
 import { SettingError } from "../../../sim/base/setting-error.ts";
 import { textOf } from "../../files/table/sample.ts";
@@ -40,7 +40,6 @@ import { sceneOf, silenceIn } from "./scenes.ts";
 import { simulated, startPool } from "./simulate.ts";
 import { unpackedFile } from "./unpack.ts";
 
-/** An answer without its request's number. */
 type Said = WithoutId<Answer>;
 type Tell = (said: Said) => void;
 
@@ -48,7 +47,10 @@ export function isOnLog(request: WorkerRequest): request is OnLog {
   return ["files", "unpack", "inspect", "mesh", "advise", "simulate"].includes(request.kind);
 }
 
-/** Gives all answers to a request, the last one included. Throws nothing. @param end aborted: advice ends with what is known */
+/**
+ * Sends all responses to a request. Never throws.
+ * @param end aborting it finishes advice with the results so far
+ */
 export async function answerOnLog(
   request: OnLog,
   onAnswer: (answer: Answer) => void,
@@ -69,7 +71,7 @@ export async function answerOnLog(
   }
 }
 
-/** The files that a scenario names; of one that is wrong, none: who simulates it hears what is wrong. */
+/** Returns no files for an invalid scenario; its errors are reported when it is simulated. */
 function filesIn(text: string) {
   const request = { file: "scenario.yaml", set: [], seed: undefined };
   const { scenario, missing: names } = pageScenario(text, request, () => undefined) ?? { scenario: text, missing: [] };
@@ -85,13 +87,16 @@ async function unpack(file: GivenPacked): Promise<Unpacked> {
   }
 }
 
-/** What the graph of a mesh tells; nothing where the files describe none. @throws {Refusal} */
+/**
+ * Sends nothing if the files describe no mesh.
+ * @throws {Refusal}
+ */
 function mesh(given: GivenMesh, tell: Tell): void {
   const found = read(() => meshShown(given));
   if (found !== undefined) tell({ kind: "mesh", ...found });
 }
 
-/** How a log is understood. @throws {Refusal} */
+/** @throws {Refusal} */
 function inspect({ name, text, wishes }: GivenLog, tell: Tell): void {
   const log = read(() => inspectionOf(textOf(text), name, wishes));
   if ("texts" in log) tell({ kind: "inspected", text: textsText(log), notes: [], ...gistOfTexts(log) });
@@ -115,7 +120,7 @@ function gistOfTexts({ rows, nodes }: InspectedTexts): Pick<LogShown, "gist" | "
   return { gist: `${count(rows)} messages${who}.`, ...(nodes > 1 && { sensors: nodes }) };
 }
 
-/** What was simulated for the last log: who goes on where advice was ended does not begin again. */
+/** Results for the most recent log, so that interrupted advice can resume. */
 let last: { readonly text: string; readonly kept: Kept } | undefined;
 
 function keptFor({ text }: GivenLog): Kept {
@@ -123,10 +128,13 @@ function keptFor({ text }: GivenLog): Kept {
   return last.kept;
 }
 
-/** Recommends protocol and settings; each answer is surer than the one before it. @throws {Refusal} */
+/**
+ * Recommends a protocol and settings, sending progressively better answers.
+ * @throws {Refusal}
+ */
 async function advise({ log, said, unit, script }: AdviceWanted, tell: Tell, end: AbortController): Promise<void> {
   const asSaid = read(() => understood(said));
-  // Who watches can end it at any time.
+  // No default time limit: the user can stop it.
   if (said.time !== undefined) setTimeout(() => end.abort(), asSaid.timeS * 1000);
   const draft = (value = log.wishes.value) =>
     draftedWith(draftScenario(log.name, log.text, { wishes: { ...log.wishes, value }, unit, folder: "/" }), log.name);
@@ -157,7 +165,7 @@ async function advise({ log, said, unit, script }: AdviceWanted, tell: Tell, end
   }
 }
 
-/** Whether nothing of the answer is missing, also where there was no time to try what would change it. */
+/** Whether the advice is complete, apart from the sensitivity analysis. */
 function isWhole({ missing, withoutSockets }: Advised): boolean {
   return missing === undefined && withoutSockets !== "unknown" && withoutSockets?.missing === undefined;
 }
@@ -169,7 +177,7 @@ const DOING: { readonly [stage in Stage]: (done: RoundProgress) => string } = {
   break: () => "trying what happens if something breaks",
 };
 
-/** Says what is being done. Stages come again, for other settings and without sockets: steps are counted, so that none seems to go back. */
+/** Stages repeat for other settings and without mains power, so steps are numbered to show progress. */
 function stepsTo(say: (words: string) => void): (stage: Stage, done: RoundProgress) => void {
   let step = 0;
   let last = "";
@@ -182,7 +190,7 @@ function stepsTo(say: (words: string) => void): (stage: Stage, done: RoundProgre
 }
 
 function shown(advice: Advised, assumed: readonly string[], log: GivenLog, rounds: RoundsInMemory): AdviceShown {
-  // How many simulations are still to judge it says nothing of what it rests on.
+  // For a preview, the number of pending simulations would not describe its basis.
   const missing = advice.isFirstLook && advice.missing ? "it rests on a first look" : advice.missing;
   const { headline, sentences } = pageAdviceOf({ ...advice, missing }, assumed);
   const text = rounds.writtenOf(advice.isFirstLook ? "look" : "judge")!;
@@ -194,7 +202,6 @@ function shown(advice: Advised, assumed: readonly string[], log: GivenLog, round
   return { headline, sentences, table: adviceTable(advice), scenes, silence: silenceIn(advice, simulated), asked };
 }
 
-/** @throws {Refusal} where such a thing is wrong; other errors as they are */
 function read<A>(act: () => A): A {
   try {
     return act();
@@ -203,7 +210,7 @@ function read<A>(act: () => A): A {
   }
 }
 
-/** What is wrong with them, as a refusal; other errors as they are. */
+/** Converts input errors to a `Refusal`; returns other errors unchanged. */
 function inSentences(error: unknown): unknown {
   if (error instanceof SaidError || error instanceof NothingKnownError) return new Refusal([error.message]);
   if (error instanceof ScenarioError) return new Refusal(problemSentences(error.problems));

@@ -1,4 +1,4 @@
-/** Watches what sensors measure, and whether the audience hears of their alarms, while a run goes on: by the rules that judge it later. */
+/** Tracks samples and alarm detection during a run, by the same rules as the final metrics. */
 import type { World } from "../../../sim/world.ts";
 import type { BeliefRecord } from "../../experiment/beliefs/belief-record.ts";
 import type { Events } from "../../experiment/beliefs/detection.ts";
@@ -7,26 +7,24 @@ import type { Built } from "../../experiment/build/build.ts";
 import { type Alarm, alarmsOf, eventsOf, recordFor } from "../../experiment/explain/alarms.ts";
 import type { EVENTS } from "../messages.ts";
 
-/** Is told what happened at a node. */
 export type Tell = (atUs: number, node: number, what: (typeof EVENTS)[number], value?: number) => void;
-/** Is told an alarm of which it is clear what became of it. */
+/** Called once an alarm is known to be detected or missed. */
 export type Decided = (alarm: Alarm) => void;
 
-/** A node with a sensor, and how far it was watched. */
 interface Watched {
   readonly node: number;
   readonly truth: Truth;
   readonly events: Events;
-  /** Samples, and alarms, that were told. */
+  /** Numbers of samples, alarm onsets and alarm ends already emitted. */
   samples: number;
   begun: number;
   ended: number;
-  /** Alarms that are not decided. */
+  /** Indices of undecided alarms. */
   readonly open: Set<number>;
 }
 
 export class AlarmWatch {
-  /** Belongs among the observers of the run. */
+  /** Must be added to the run's observers. */
   readonly observer: BeliefRecord;
   readonly #built: Built;
   readonly #watched: readonly Watched[];
@@ -43,17 +41,17 @@ export class AlarmWatch {
     });
   }
 
-  /** When the first alarm begins, µs; Infinity where there is none. */
+  /** Onset of the first alarm; Infinity if there is none. */
   get firstUs(): number {
     return this.#watched.reduce((first, { events }) => Math.min(first, events.startUs[0] ?? Infinity), Infinity);
   }
 
-  /** Every alarm of the run, as far as it is known before. */
+  /** All alarms in the ground truth. */
   get alarms(): readonly Pick<Alarm, "node" | "beginUs">[] {
     return this.#watched.flatMap(({ node, events }) => Array.from(events.startUs, (beginUs) => ({ node, beginUs })));
   }
 
-  /** Tells what happened since the last time. */
+  /** Emits the events since the last call. */
   look(world: World, tell: Tell, decided?: Decided): void {
     const { nowUs } = world.kernel;
     for (const one of this.#watched) {
@@ -73,7 +71,7 @@ export class AlarmWatch {
     one.samples = end;
   }
 
-  /** Texts, and several quantities, are no single readings: NaN. */
+  /** NaN for texts and multi-quantity samples. */
   #valuesOf({ node, truth }: Watched, from: number, to: number): Float64Array {
     const values = new Float64Array(to - from).fill(Number.NaN);
     const sensor = this.#built.world.nodes[node]!.sensor!;
@@ -93,7 +91,7 @@ export class AlarmWatch {
     for (; endUs[one.ended]! < nowUs; one.ended++) tell(endUs[one.ended]!, node, "alarm ends");
   }
 
-  /** Says of alarms that they were heard of, or can no longer be. */
+  /** Emits "heard" or "missed" for alarms whose outcome is now certain. */
   #decide({ node, events, open }: Watched, nowUs: number, tell: Tell, decided?: Decided): void {
     const { world, audience } = this.#built;
     const alarms = alarmsOf(this.#built, this.observer, node, events, nowUs);

@@ -1,4 +1,4 @@
-/** Does what a page asks for, step by step, so that its caller can stop between them. */
+/** Handles a page's simulation requests as generators, so that the worker can cancel between steps. */
 import { type Built, build } from "../../experiment/build/build.ts";
 import { protocolRun } from "../../experiment/protocol-run.ts";
 import { runBuilt } from "../../experiment/run.ts";
@@ -16,13 +16,9 @@ import { siteOf } from "./site.ts";
 import { Help, worldsOf } from "./worlds.ts";
 
 type Said = WithoutId<WorkerAnswer>;
-/** What there is to do. */
 export type Task = Exclude<WorkerRequest, { readonly kind: "stop" | "help" | "conclude" } | OnLog>;
 
-/**
- * All answers to a request, the last one included; `undefined` where there is nothing to do before others have helped. Throws
- * nothing.
- */
+/** Yields all responses to a request, or `undefined` while waiting for helper workers. Never throws. */
 export function* answersTo(task: Task, help = new Help()): Generator<WorkerAnswer | undefined, void> {
   const { id } = task;
   try {
@@ -58,7 +54,7 @@ function* work(task: Task, help: Help): Generator<Said | undefined, void> {
   }
 }
 
-/** One of the worlds that another worker judges. */
+/** Simulates one seed for another worker's comparison. */
 function* world({ asked, worlds, place }: Extract<Task, { readonly kind: "world" }>): Generator<Said, void> {
   const steps = worldsOf(asked, worlds).simulate(place);
   let step = steps.next();
@@ -93,7 +89,7 @@ function* film(built: Built, name: string): Generator<Said, void> {
   for (let step = steps.next(); !step.done; step = steps.next()) yield { kind: "reel", ...reel! };
 }
 
-/** What is wrong, a sentence each. */
+/** Converts an error into messages for the page. */
 export function problemsOf(error: unknown): readonly string[] {
   if (error instanceof Refusal) return error.problems;
   if (error instanceof ScenarioError) return sentencesOf(error.problems);

@@ -1,4 +1,4 @@
-/** From what a page asks for to a checked scenario, by the reader of the command line. */
+/** Validates a page's run spec with the command line's scenario reader. */
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { SetupError } from "../../experiment/build/setup-error.ts";
@@ -14,19 +14,21 @@ import { parseScenario } from "../../scenario/load.ts";
 import type { Asked } from "../messages.ts";
 import { Refusal } from "./refusal.ts";
 
-/** A browser gives a page a few gigabytes, and people wait seconds for it. Own choice. */
+/** Limited by browser memory (a few gigabytes) and waiting time (seconds). Our choice. */
 const MOST_NODES = 20_000;
 
-/** What messages call the scenario's text. */
+/** File name used in messages. */
 const FILE = "scenario.yaml";
 
-/** A scenario, checked, and how it was asked for. */
 export interface OpenedAsked {
   readonly opened: OpenedScenario;
   readonly request: FileRequest;
 }
 
-/** @throws {Refusal} with everything that is wrong */
+/**
+ * Parses and validates a spec.
+ * @throws {Refusal} with all errors
+ */
 export function openAsked(asked: Asked): OpenedAsked {
   const request = requestOf(asked);
   const { file, set, seed } = request;
@@ -36,7 +38,7 @@ export function openAsked(asked: Asked): OpenedAsked {
   return { opened, request };
 }
 
-/** The same, to be simulated here. @throws {Refusal} also where it is too large for a page */
+/** Like {@link openRunSpec}, but also rejects scenarios too large for a page. */
 export function openToSimulate(asked: Asked): OpenedAsked {
   const found = openAsked(asked);
   const { count = 0 } = found.opened.scenario.settings.nodes;
@@ -50,7 +52,7 @@ export function requestOf({ set = [], seed }: Asked): FileRequest {
   return { file: FILE, set, seed };
 }
 
-/** Reads the files that were sent along, and no others. */
+/** Returns a reader restricted to the spec's own files. */
 export function filesOf({ files = {} }: Asked): ReadFile {
   const texts = new Map(Object.entries(files).map(([name, text]) => [resolve(name), text]));
   return (absolute) => {
@@ -60,7 +62,7 @@ export function filesOf({ files = {} }: Asked): ReadFile {
   };
 }
 
-/** What cannot be built, as a refusal; other errors as they are. */
+/** Converts a `SetupError` to a `Refusal`; returns other errors unchanged. */
 export function inWords(error: unknown, { opened, request }: OpenedAsked): unknown {
   if (!(error instanceof SetupError)) return error;
   return new Refusal(sentencesOf([setupProblem(request, opened.scenario, error)]));

@@ -1,34 +1,35 @@
-/** The engine for pages: starts workers from the text of the bundled engine, and brings requests and answers together. */
+/** Page-side client of the engine: starts workers from the bundled script and routes responses to their requests. */
 import type { RunResult } from "../../experiment/result.ts";
 import type { AdviceWanted, Answer, Asked, Engine, Request, Wanted } from "../messages.ts";
 import { Crew, type Task } from "./crew.ts";
 
-/** Two answers and two films at a time, also on few cores: none waits until another is over. Own choice. */
+/** Enough for two comparisons and two animations at once, even on few cores. Our choice. */
 const WORKERS = 4;
 
-/** Advice on its way. */
 export interface Advising {
-  /** Ends it without an answer. */
+  /** Cancels without an answer. */
   readonly stop: () => void;
-  /** Ends it with what is known: that is its answer. */
+  /** Finishes early with the results so far. */
   readonly conclude: () => void;
 }
 
-/** An engine that a page has started. */
 export interface PageEngine extends Engine {
-  /** What `resonance run --json` prints. @throws Error with all that is wrong with the scenario */
+  /**
+   * Returns the output of `resonance run --json`.
+   * @throws Error listing the scenario's errors
+   */
   readonly run: (scenario: string, more?: Omit<Asked, "scenario">) => Promise<RunResult>;
-  /** Asks for advice, which can be ended before it is final. */
+  /** Requests advice, which can be finished early. */
   readonly advise: (wanted: AdviceWanted, onAnswer: (answer: Answer) => void) => Advising;
-  /** Ends all workers. */
+  /** Terminates all workers. */
   readonly end: () => void;
-  /** How many requests it answers at a time. */
+  /** Maximum number of concurrent requests. */
   readonly workers: number;
 }
 
 /**
- * Makes an engine. Workers start when there is work for them.
- * @param script the text of the bundled engine, or a promise of it
+ * Creates an engine; workers start on demand.
+ * @param script source text of the bundled engine
  */
 export function createEngine(script: string | Promise<string>, workers = WORKERS): PageEngine {
   const address = Promise.resolve(script).then((text) =>
@@ -68,7 +69,7 @@ function runWith(ask: Engine["ask"], asked: Asked): Promise<RunResult> {
     ask({ kind: "run", asked }, (answer) => {
       if (answer.kind === "ran") result = answer.result;
       if (answer.kind === "refused") reject(new Error(answer.problems.join("\n")));
-      // As JSON has it: lives without end are null there.
+      // Round trip through JSON, so that infinite lifetimes become null.
       if (answer.kind === "done" && result !== undefined) resolve(JSON.parse(JSON.stringify(result)) as RunResult);
     });
   });

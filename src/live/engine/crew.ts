@@ -1,19 +1,18 @@
-/** The workers of a page: each does one request at a time; who has none simulates worlds for one that judges. */
+/** A page's worker pool. Each worker handles one request at a time; idle workers simulate seeds for a running comparison. */
 import type { Answer, Request } from "../messages.ts";
 import type { Told, WorkerAnswer, WorkerRequest } from "./port.ts";
 
-/** How long a worker may take to stop before it is ended, ms. Own choice: the first step of a large world takes as long. */
+/** Time a worker gets to stop before it is terminated. Our choice: the first step of a large world takes as long. */
 const PATIENCE_MS = 500;
 
-/** A request that has not had its last answer. */
+/** A pending request. */
 export interface Task {
   readonly request: WorkerRequest;
   readonly onAnswer: (answer: WorkerAnswer) => void;
-  /** Whether it gives way to what a viewer asks for. */
+  /** Helper tasks are preempted by user requests. */
   readonly isHelp?: true;
 }
 
-/** A worker, and what it is at. */
 interface Place {
   worker: Worker | undefined;
   task: Task | undefined;
@@ -21,7 +20,7 @@ interface Place {
 
 type Judge = Extract<Request, { readonly kind: "judge" }>;
 
-/** A request to judge, and who is at which world. */
+/** A comparison, with the seeds already started and its helper tasks. */
 interface Study {
   readonly place: Place;
   readonly request: Judge;
@@ -38,8 +37,8 @@ export class Crew {
   #last = 0;
 
   /**
-   * @param script the address of the workers' program
-   * @param cores how many workers may be busy before none helps another
+   * @param script URL of the worker script
+   * @param cores no helpers start once this many workers are busy
    */
   constructor(script: Promise<string>, workers: number, cores: number) {
     this.#script = script;
@@ -47,7 +46,6 @@ export class Crew {
     this.#places = Array.from({ length: workers }, (): Place => ({ worker: undefined, task: undefined }));
   }
 
-  /** A number that no request has had. */
   number(): number {
     return ++this.#last;
   }
@@ -61,7 +59,7 @@ export class Crew {
     for (const { worker } of this.#places) worker?.terminate();
   }
 
-  /** Ends a task: it gets its last answer soon. */
+  /** Cancels a task; its final response follows shortly. */
   stop(task: Task): void {
     const { id } = task.request;
     const at = this.#waiting.indexOf(task);
@@ -78,7 +76,7 @@ export class Crew {
     }, PATIENCE_MS);
   }
 
-  /** Ends advice with what is known: its answers follow. */
+  /** Finishes an advice task with the results so far. */
   conclude({ request: { id } }: Task): void {
     const place = this.#places.find(({ task }) => task?.request.id === id);
     place?.worker?.postMessage({ id, kind: "conclude" } satisfies WorkerRequest);
@@ -122,7 +120,7 @@ export class Crew {
     this.#replace(place, { id, kind: "refused", problems: [`The simulator stopped: ${message || "out of memory?"}.`] });
   }
 
-  /** Ends a worker, whose task gets this last answer. */
+  /** Terminates a worker and gives its task this final response. */
   #replace(place: Place, answer: Answer): void {
     place.worker?.terminate();
     place.worker = undefined;
@@ -147,12 +145,12 @@ export class Crew {
     if (isLast) this.#next();
   }
 
-  /** A world of a study that is being judged; `undefined` where there is none that nobody is at. */
+  /** A helper task for a seed that nobody has started, if any. */
   #help(): Task | undefined {
     for (const study of this.#studies.values()) {
       const { request, begun } = study;
       const world = Array.from({ length: request.worlds }, (_, i) => i).find((one) => !begun.has(one));
-      // The worker that judges begins with the first.
+      // The comparing worker takes the first seed itself.
       if (world !== undefined && begun.size > 0) return this.#helpWith(study, world);
     }
     return undefined;
@@ -163,7 +161,7 @@ export class Crew {
     const { worker } = place;
     const tell = (more: { readonly told?: Told | null }) =>
       worker?.postMessage({ id, kind: "help", place: world, ...more } satisfies WorkerRequest);
-    // Who gives it up leaves it to the worker that judges.
+    // `null` hands the seed back to the comparing worker.
     let told: Told | null = null;
     const task: Task = {
       request: { id: this.number(), kind: "world", asked, worlds, place: world },

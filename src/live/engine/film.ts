@@ -1,4 +1,4 @@
-/** Watches one protocol's run and cuts it into reels. */
+/** Records one protocol's run as trace chunks for the animation. */
 import type { Fact } from "../../../sim/host.ts";
 import type { FrameOutcome } from "../../../sim/net/outcome.ts";
 import type { Observer } from "../../../sim/observer.ts";
@@ -38,7 +38,7 @@ const BECAME: { readonly [outcome in FrameOutcome]: Became } = {
   "switch-full": "lost",
 };
 
-/** A node's rhythm, as it said last. */
+/** A node's most recently reported beat and period. */
 interface Rhythm {
   readonly beatUs: number;
   readonly periodUs: number;
@@ -53,7 +53,7 @@ export class Film implements Observer {
   readonly #writes: boolean;
   #frames: number[] = [];
   #outcomes: number[] = [];
-  /** Rows, as in reels. */
+  /** Rows of the event table. */
   #events: (readonly number[])[] = [];
 
   constructor(built: Built) {
@@ -65,17 +65,16 @@ export class Film implements Observer {
     this.#rhythms = new Array<undefined>(world.nodes.length).fill(undefined);
   }
 
-  /** What is to watch the run. */
   get observers(): readonly Observer[] {
     return [this.#alarms.observer, this];
   }
 
-  /** Belongs into the world's description: without it, nobody knows whose reading a frame carries. */
+  /** Must be set in the world's spec, or frames have no origin. */
   get trace(): Trace {
     return this.#origins.trace;
   }
 
-  /** When nodes are to be asked what they think of alarms. */
+  /** Instants at which to inspect node state for alarm explanations. */
   get looks(): readonly Instant[] {
     return this.#witness.looks(this.#alarms.alarms);
   }
@@ -112,7 +111,7 @@ export class Film implements Observer {
     this.#events.push([atUs, node, EVENTS.indexOf(what), value, origin]);
   };
 
-  /** What happened since the last reel. */
+  /** Returns what happened since the previous chunk. */
   reel(world: World): Reel {
     const { nowUs } = world.kernel;
     const { nodes } = world.spec;
@@ -122,7 +121,7 @@ export class Film implements Observer {
       untilUs: nowUs,
       frames: Float64Array.from(this.#frames),
       outcomes: Float64Array.from(this.#outcomes),
-      // What sensors measured is told last.
+      // Sensor events were appended last, so sort by time.
       events: Float64Array.from(this.#events.sort(([a], [b]) => a! - b!).flat()),
       stories,
       charge: Float64Array.from(nodes, (_, node) => shareLeft(world, node)),
@@ -153,24 +152,23 @@ function phaseAt(atUs: number, rhythm: Rhythm | undefined): number {
 }
 
 const NOBODY = -1;
-/** Rows that are kept, of 30 bytes. Own choice: an hour of the chattiest protocol in a hall of 50 nodes has a million. */
+/** 30 bytes each. Our choice: an hour of the chattiest protocol in a hall of 50 nodes takes a million. */
 const ROWS_MAX = 4_000_000;
-/** Causes that are followed. Own choice: a hop has four or five. */
+/** Our choice: a hop has four or five causes. */
 const STEPS_MAX = 100;
-/** A ping or a beacon follows from an old message too, by a timer. No reading travels for so long. Own choice, µs. */
+/** Timers link pings and beacons to old messages too, but no reading travels this long. Our choice. */
 const AGE_MAX_US = 60e6;
 
-/** Whose reading a frame carries, by the causes that a trace keeps. */
+/** Finds the source of the reading in a frame by following the causal trace. */
 class Origins {
-  /** Belongs into the world's description. */
   readonly trace = new Trace(ROWS_MAX);
   readonly #published = this.trace.kind(NODE_KINDS.published, "message");
   readonly #onAir = this.trace.kind(FRAME_KINDS.onAir, "frame");
 
   /**
-   * The node whose published reading the transmission that begins now carries; −1: none, or not known.
-   * @param to the addressee, or −1 for all
-   * @param isEmpty whether the frame carries nothing, as acknowledgements and polls
+   * The origin of the transmission starting now; −1 if none or unknown.
+   * @param to destination, or −1 for broadcast
+   * @param isEmpty the frame has no payload (ACK, poll)
    */
   ofTransmission(to: number, isEmpty: boolean): number {
     const { trace } = this;
@@ -181,7 +179,7 @@ class Origins {
       const row = trace.row(cause);
       if (begun.timeUs - row.timeUs > AGE_MAX_US) return NOBODY;
       if (row.kind === this.#published) return row.node;
-      // What goes back to where a reading came from answers it.
+      // A frame going back to an earlier sender is a reply.
       if (row.kind === this.#onAir && row.node === to) return NOBODY;
       cause = row.cause;
     }

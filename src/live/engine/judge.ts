@@ -1,6 +1,6 @@
 /**
- * Simulates world after world, and judges after each, as a sweep does that runs until it is certain. A rough answer comes first, from the
- * beginning of the first world.
+ * Compares protocols seed by seed until the conclusion is certain, like `sweep --until certain`. A preview from the start of the first run
+ * comes first.
  */
 import { ArmNames } from "../../../reports/protocols/arm-names.ts";
 import { type Gauge, gaugeOf } from "../../../reports/protocols/gauge.ts";
@@ -28,23 +28,21 @@ import type { Told } from "./port.ts";
 import { type Simulated, sceneOf } from "./scenes.ts";
 import { type Help, Worlds } from "./worlds.ts";
 
-/** The share done of all worlds, 0 … 1; an answer; a world that is begun here; or nothing, where others have to come first. */
+/** Progress, a result, a seed claimed by this worker, or `undefined` while waiting for helpers. */
 export type Step =
   | { readonly kind: "progress"; readonly done: number }
   | ({ readonly kind: "judged" } & Judged)
   | { readonly kind: "takes"; readonly place: number }
   | undefined;
 
-/** What is known of a question. */
 interface Known {
   readonly told: Map<number, Told>;
-  /** Left out: nobody has looked yet. */
   look?: Step;
 }
 
-/** What was asked last: who asks for the same again does not wait for it. */
+/** LRU cache of recent comparisons. */
 const remembered = new Map<string, Known>();
-/** So many questions are remembered. Own choice: as many steps as somebody goes back. */
+/** Our choice: about as many steps as a user goes back. */
 const QUESTIONS = 12;
 
 function rememberedOf(asked: Asked, most: number): Known {
@@ -57,8 +55,7 @@ function rememberedOf(asked: Asked, most: number): Known {
 }
 
 /**
- * Judges after each world, in the order of the seeds, not of the workers.
- * @param most so many worlds at most
+ * Yields a result after each seed, in seed order regardless of worker timing.
  * @throws {ScenarioError}
  */
 export function* judge(asked: Asked, most: number, help: Help): Generator<Step, void> {
@@ -90,12 +87,12 @@ export function* judge(asked: Asked, most: number, help: Help): Generator<Step, 
   }
 }
 
-/** Samples of all nodes in a first look. Own choice: about a second of simulation. */
+/** Total over all nodes. Our choice: about a second of computing. */
 const LOOK_SAMPLES = 2000;
 
 const NO_LOOK: Step = { kind: "progress", done: 0 };
 
-/** @throws {Refusal} where no world can be built: else each protocol would fail by itself */
+/** @throws {Refusal} once if the world cannot be built, instead of one failure per protocol */
 function worldOf(asked: Asked, opened: OpenedScenario): WorldSpec {
   try {
     return buildWorld(opened.scenario, opened.text).world;
@@ -105,8 +102,8 @@ function worldOf(asked: Asked, opened: OpenedScenario): WorldSpec {
 }
 
 /**
- * A rough answer from the beginning of the first world; none where that world is short anyway, or cannot be cut, or where something
- * breaks: the beginning may not have it, nor what follows from it. Nor where there is a warm-up, which is not measured.
+ * Simulates the start of the first run. Skipped if the run is short or cannot be shortened, has faults (which the start may miss), or has a
+ * warm-up (which is not measured).
  */
 function* firstLook({ asked, plan }: Worlds): Generator<Step, Step> {
   const { durationUs, warmupUs, nodes, faults } = worldOf(asked, plan.opened);
@@ -135,14 +132,14 @@ class Judging {
   readonly #known: Map<number, Told>;
   #complete = 0;
 
-  /** @param known takes the worlds that are done */
+  /** @param known cache that receives completed seeds */
   constructor(worlds: Worlds, help: Help, known: Map<number, Told>) {
     this.#worlds = worlds;
     this.#help = help;
     this.#known = known;
   }
 
-  /** The answers after worlds that are done now, as long as more are wanted. */
+  /** Yields a result for each newly completed seed, until the conclusion is certain. */
   *ready(): Generator<Step, void> {
     const { results, plan } = this.#worlds;
     for (let told = this.#next(); told !== undefined; told = this.#next()) {
@@ -161,7 +158,7 @@ class Judging {
   }
 }
 
-/** @param isSpent whether there will be no more worlds */
+/** @param isSpent no more seeds will follow */
 function judgedOf(study: Study, isSpent: boolean, simulated: Simulated): Omit<Judged, "digests"> {
   const verdict = verdictOfStudy(study, { isSpent });
   const gauge = gaugeOf(study);
@@ -205,7 +202,7 @@ function rowOf(one: Summary, gauge: Gauge): Omit<JudgedRow, "scene"> {
   };
 }
 
-/** Of a single world, as if its alarms had nothing in common: no wider range is known. */
+/** With a single seed, alarms are treated as independent. */
 function rangeOf(missed: Summary["missed"]): JudgedRow["missedRange"] {
   if (missed === undefined) return null;
   const { interval, share, alarms } = missed;

@@ -1,4 +1,4 @@
-/** Meshes that somebody gave to a page: what `resonance advise` says of them at once, and a scenario for them. */
+/** Analyses an uploaded mesh like `resonance advise`, without simulating, and drafts its scenario. */
 import type { KnownMesh } from "../../files/mesh/mesh-in.ts";
 import { type AdvisedMesh, advisedMesh } from "../../library/mesh/advised-mesh.ts";
 import { graphAnswers } from "../../library/mesh/graph-answers.ts";
@@ -8,19 +8,18 @@ import { pageScenario } from "../../library/page-scenario.ts";
 import type { Asked, GivenMesh, GivenText, MeshShown } from "../messages.ts";
 import { setFiles } from "./node/fs.ts";
 
-/** A file, and the mesh that it describes. */
 interface Found {
   readonly file: GivenText;
   readonly mesh: KnownMesh;
 }
 
 const FILE = "scenario.yaml";
-/** Both files may have the same name. */
+/** The two files may have the same name. */
 const PLACES = "places";
 
 /**
- * @returns `undefined` where no file describes a mesh
- * @throws {SettingError | SaidError | ScenarioError} where one does, and cannot be used
+ * Analyses the files; `undefined` if none describes a mesh.
+ * @throws {SettingError | SaidError | ScenarioError} if the mesh is invalid
  */
 export function meshShown({ files, gateway }: GivenMesh): MeshShown | undefined {
   const found = files.flatMap((file): readonly Found[] => {

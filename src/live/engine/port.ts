@@ -1,15 +1,15 @@
-/** What the page's side of the engine and its workers tell each other, beside what parts of a page know. */
+/** Internal messages between the page's worker pool and its workers, in addition to those of the `Engine` interface. */
 import type { SweepAnswer } from "../../library/sweep/port.ts";
 import type { Answer, Asked, Request } from "../messages.ts";
 
-/** All that a world's simulations told. */
+/** The results of all jobs of one seed. */
 export type Told = readonly SweepAnswer[];
 
 export type WorkerRequest =
   | Request
-  /** Ends the request `advise` of this number with what is known; it gets its answers. */
+  /** Finishes the `advise` request with this id, using the results so far. */
   | { readonly id: number; readonly kind: "conclude" }
-  /** Simulates one world of a study that another worker judges. */
+  /** Simulates the seed with index `place` for another worker's comparison. */
   | {
       readonly id: number;
       readonly kind: "world";
@@ -17,11 +17,11 @@ export type WorkerRequest =
       readonly worlds: number;
       readonly place: number;
     }
-  /** To the request `judge` of this number: another worker has begun a world, has done it, or has given it up (`null`). */
+  /** Informs the `judge` request with this id that a helper has started, finished or abandoned (`null`) a seed. */
   | { readonly id: number; readonly kind: "help"; readonly place: number; readonly told?: Told | null };
 
 export type WorkerAnswer =
   | Answer
-  /** Who judges simulates this world itself. */
+  /** The comparing worker simulates this seed itself. */
   | { readonly id: number; readonly kind: "takes"; readonly place: number }
   | { readonly id: number; readonly kind: "world"; readonly told: Told };

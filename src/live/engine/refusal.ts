@@ -1,6 +1,5 @@
-/** Why a request is not answered. */
 
-/** What is wrong with what was asked for, each a sentence with its cure. */
+/** Error for a rejected request. Each problem is a sentence with its remedy. */
 export class Refusal extends Error {
   override readonly name = "Refusal";
   readonly problems: readonly string[];

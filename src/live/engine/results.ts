@@ -1,4 +1,4 @@
-/** The plan and the results of a study in memory: a sweep's folder without the folder. */
+/** In-memory counterpart of a sweep's result store, for pages. */
 import type { AlarmFate } from "../../experiment/alarm-fate.ts";
 import { withIdleListeningWarning } from "../../experiment/metrics/idle-listening.ts";
 import { measuresIn, type PlacedArm, parametersByArm, partedBy } from "../../experiment/sweep/arms.ts";
@@ -9,16 +9,16 @@ import { factsOf, headerOf } from "../../library/sweep/header.ts";
 import type { StudyPlan, StudyRequest } from "../../library/sweep/plan.ts";
 import type { SweepAnswer, SweepJob, WorldFacts } from "../../library/sweep/port.ts";
 
-/** Simulations that share a world at most, as in a sweep's folder. */
+/** As in a sweep on disk. */
 const ARMS_MAX = 16;
-/** Results are kept by nobody, so the code that they are kept by has no name. */
+/** These results are not persisted, so they need no code hash. */
 const CODE = "";
 
 interface KeptArm extends ArmRow {
   readonly key: string;
 }
 
-/** What came of an arm in one world. */
+/** The result of one arm and seed. */
 interface Result {
   readonly digest: string;
   /** By column. */
@@ -33,13 +33,13 @@ export class Results {
   readonly #arms = new Map<string, KeptArm>();
   readonly #worlds = new Map<string, { readonly id: number; readonly settings: string }>();
   readonly #placed: PlacedArm[] = [];
-  /** The arms of the first combination by the names that the scenario has for them. */
+  /** The arms of the first cell, with their protocol names. */
   readonly #own: { readonly protocol: string; readonly arm: number }[] = [];
   readonly #columns = new Map<string, number>();
   /** By arm and seed. */
   readonly #results = new Map<string, Result>();
   readonly #failures: string[] = [];
-  /** Of the first world that has told any. */
+  /** From the first run that reported any. */
   #facts: WorldFacts | undefined;
 
   constructor(plan: StudyPlan, request: StudyRequest) {
@@ -65,7 +65,7 @@ export class Results {
     return world;
   }
 
-  /** All simulations with a seed. */
+  /** Returns all jobs for a seed. */
   jobs(seed: string): readonly SweepJob[] {
     const { directory, hashes } = this.#plan.files;
     const worlds = [...this.#worlds.values()];
@@ -100,7 +100,7 @@ export class Results {
     return numbers;
   }
 
-  /** The digests of a seed's first combination, by the names of its protocols. */
+  /** Returns the first cell's digests for a seed, by protocol. */
   digests(seed: string): { readonly [protocol: string]: string } {
     return Object.fromEntries(
       this.#own.flatMap(({ protocol, arm }) => {
@@ -110,7 +110,7 @@ export class Results {
     );
   }
 
-  /** Everything over these seeds, as a sweep would read it from its folder. */
+  /** Builds the study over these seeds. */
   study(seeds: readonly string[]): Study {
     const facts = factsOf(this.#facts ?? {});
     const { flip, ...header } = headerOf(this.#plan, seeds, { facts, code: CODE, request: this.#request });

@@ -1,18 +1,18 @@
-/** Simulates the rounds of advice and keeps what comes of them in memory. */
+/** Runs the stages of `advise` in a page, with results cached in memory. */
 import type { Finished } from "../../experiment/sweep/store.ts";
 import type { Ran, Rounds, RunRequest, Stage } from "../../library/advise/rounds.ts";
 import { planOfText, type StudyPlan } from "../../library/sweep/plan.ts";
 import type { SweepAnswer, SweepJob, WorldFacts } from "../../library/sweep/port.ts";
 import { Results } from "./results.ts";
 
-/** Simulates the arms of a job; `undefined` where `end` was aborted before it was done. */
+/** Resolves to `undefined` if aborted by `end`. */
 export type Simulate = (job: SweepJob, end: AbortSignal) => Promise<readonly SweepAnswer[] | undefined>;
 
 export interface RoundsOptions {
   readonly simulate: Simulate;
-  /** Simulations at a time. */
+  /** Number of concurrent jobs. */
   readonly workers: number;
-  /** Aborted once the time is over. */
+  /** Aborted when time is up. */
   readonly end: AbortSignal;
   readonly onProgress: (stage: Stage, done: RoundProgress) => void;
 }
@@ -20,23 +20,26 @@ export interface RoundsOptions {
 export interface RoundProgress {
   readonly simulations: number;
   readonly of: number;
-  /** Worlds in which all is simulated, as answers count them. */
+  /** Number of completed seeds. */
   readonly worlds: number;
-  /** Whether it is about another question than the first. */
+  /** Whether the round belongs to a side question. */
   readonly isAside: boolean;
 }
 
-/** What came of an arm with a seed; rounds share it. */
+/** Results by arm and seed, shared between rounds. */
 export type Kept = Map<string, { readonly one: Finished; readonly about: WorldFacts | undefined }>;
 
 export class RoundsInMemory implements Rounds {
   readonly #options: RoundsOptions;
   readonly #prefix: string;
   readonly #kept: Kept;
-  /** The scenarios of the stages. */
+  /** Scenario text by stage. */
   readonly #written = new Map<Stage, string>();
 
-  /** @param kept of earlier rounds about the same log @param prefix of the scenarios' names */
+  /**
+   * @param cache results of earlier rounds for the same log
+   * @param prefix for the scenarios' file names
+   */
   constructor(options: RoundsOptions, kept: Kept = new Map(), prefix = "") {
     this.#options = options;
     this.#prefix = prefix;
@@ -55,7 +58,7 @@ export class RoundsInMemory implements Rounds {
     this.#written.set(stage, scenario);
   }
 
-  /** The scenario that a stage was asked for last. */
+  /** Returns a stage's most recent scenario. */
   writtenOf(stage: Stage): string | undefined {
     return this.#written.get(stage);
   }
@@ -75,8 +78,8 @@ export class RoundsInMemory implements Rounds {
   }
 
   /**
-   * Simulates seed after seed, several jobs at a time.
-   * @returns the seeds that were enough; `undefined` where the time was over before
+   * Simulates seeds in order, several jobs at a time.
+   * @returns the seeds needed; `undefined` if time ran out
    */
   async #simulated(
     stage: Stage,
@@ -125,7 +128,7 @@ export class RoundsInMemory implements Rounds {
     return complete === seeds.length ? seeds : undefined;
   }
 
-  /** What of a job no earlier round has simulated; the rest is known at once. */
+  /** Adds cached results to `results` and returns the rest of the job. */
   #missing(job: SweepJob, results: Results): readonly SweepJob[] {
     const arms = job.arms.filter((arm) => {
       const known = this.#kept.get(keyOf(job, arm));
@@ -146,7 +149,6 @@ export class RoundsInMemory implements Rounds {
   }
 }
 
-/** Everything that decides what comes of an arm. */
 function keyOf({ seed, world }: SweepJob, { kind, entry }: SweepJob["arms"][number]): string {
   return JSON.stringify([seed, world, kind, entry]);
 }

@@ -1,4 +1,4 @@
-/** Finds worlds in which a protocol missed an alarm, so that a table can lead to a film of it. */
+/** Finds runs with a missed alarm, so that a table can link to their animation. */
 import { count } from "../../../reports/number.ts";
 import type { Summary } from "../../../reports/protocols/summary.ts";
 import type { Advised } from "../../library/advise/advised.ts";
@@ -9,15 +9,14 @@ import { missedWorld } from "../../library/sweep/missed-world.ts";
 import { assignmentOf } from "../../scenario/sweep/written.ts";
 import type { AdviceShown, Asked, Scene } from "../messages.ts";
 
-/** What was simulated: a scenario in the worlds of these seeds. */
 export interface Simulated {
   readonly asked: Asked;
   readonly seeds: readonly string[];
 }
 
 /**
- * A world in which a protocol missed alarms, with one beside it that missed fewer there, if any did; `null` where it missed none.
- * @param all the best first
+ * Returns a run in which a protocol missed alarms, paired with one that missed fewer, if any; `null` if it missed none.
+ * @param all best first
  */
 export function sceneOf(one: Summary, all: readonly Summary[], { asked, seeds }: Simulated): Scene | null {
   const found = missedWorld(one, all, seeds);
@@ -26,7 +25,7 @@ export function sceneOf(one: Summary, all: readonly Summary[], { asked, seeds }:
   return { asked: { ...asked, seed, set: [...(asked.set ?? []), ...set] }, protocols };
 }
 
-/** A world in which Resonance says so little that it misses an alarm, beside the best of the others. */
+/** Returns a run in which Resonance suppresses enough to miss an alarm, paired with the best other protocol. */
 export function silenceIn(advised: Advised, { asked, seeds }: Simulated): AdviceShown["silence"] {
   const more = moreSilence(advised);
   const silent = advised.best.find(({ arm }) => arm.protocol === SILENT);
@@ -47,7 +46,7 @@ function unlikeAdvice({ question, adviceFor }: Advised, silent: Summary, change:
   return `Unlike the advice, ${silent.named.name} sends ${here} here, not ${there}.`;
 }
 
-/** Which of the log's alarms a film can show; nothing where that is all of them. */
+/** Notes how many of the log's alarms the animation covers, unless it covers all. */
 function playedWords({ question, parts }: Advised): readonly string[] {
   const { alarms } = question.readings;
   const held = alarms.filter(({ startUs }) => isWithin(parts, startUs));

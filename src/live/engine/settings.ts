@@ -1,4 +1,4 @@
-/** The settings of a scenario that decide its answer, with the steps through which a page moves them. */
+/** Selects the scenario settings that the what-if panel offers, with their steps. */
 import { mediumOf } from "../../../sim/radio/media.ts";
 import type { WorldSpec } from "../../../sim/world-spec.ts";
 import { build } from "../../experiment/build/build.ts";
@@ -12,17 +12,17 @@ import { reportsOf } from "./movable/reports.ts";
 import type { Readable } from "./movable/step.ts";
 import { listeningOf as waitingOf } from "./site.ts";
 
-/** No larger world is built to see what matters in it: a link may bring any. Own choice. */
+/** Larger worlds are not built for inspection, since a link may carry any size. Our choice. */
 const MOST_NODES = 1000;
 const LONGEST_US = 31 * 86_400_000_000;
 
 type Nodes = WorldSpec["nodes"];
-/** Whether a scenario bears more changes. */
+/** Whether the scenario accepts these overrides. */
 type IsBorne = (set: readonly string[]) => boolean;
 
 /**
- * What of a scenario can be moved, the most deciding first, without what cannot change the answer there.
- * @throws {Refusal} where the scenario cannot be read, or its world not be built
+ * Lists the settings that can affect the result, most influential first.
+ * @throws {Refusal} if the scenario is invalid or its world cannot be built
  */
 export function settingsShown(asked: Asked): SettingsShown {
   const opened = openAsked(asked);
@@ -72,7 +72,10 @@ function withWorld(asked: Asked, opened: ReturnType<typeof openAsked>): readonly
   return eitherOf(own, others, relays);
 }
 
-/** Where each node reaches a gateway itself, or no battery is left, sockets for relays decide nothing. @param nodes with such sockets */
+/**
+ * False if all nodes reach a gateway directly or none has a battery.
+ * @param nodes with mains-powered relays
+ */
 function mattersIn(nodes: Nodes): boolean {
   return hasRelays(nodes) && nodes.some(({ battery }) => battery !== undefined);
 }
@@ -85,12 +88,12 @@ function sleepersIn({ nodes, medium }: WorldSpec): Sleepers {
   return { leaves: areLeaves.includes(true), relays: areLeaves.includes(false) };
 }
 
-/** Whether all protocols run a language model: no battery and no sensor matters to them. */
+/** For language models, batteries and sensors are irrelevant. */
 function isOfWriters({ protocols }: Readable): boolean {
   return Object.values(protocols as { readonly [name: string]: { readonly kind: string } }).every(isWriter);
 }
 
-/** Each kind of setting in its place, the most deciding first. */
+/** One slot per kind of setting, most influential first. */
 function kindsOf({ readable, sensorUnit }: Described, world: WorldSpec, isBorne: IsBorne) {
   if (isOfWriters(readable)) return [networkOf(readable), lossOf(readable)];
   return [
@@ -103,7 +106,7 @@ function kindsOf({ readable, sensorUnit }: Described, world: WorldSpec, isBorne:
   ];
 }
 
-/** Without steps that the scenario refuses. Of a number, who refuses the next one refuses those beyond it, and no others. */
+/** For numeric settings only the adjacent steps are tested; each stands for all steps on its side. */
 function borne(setting: MovableSetting | undefined, isBorne: IsBorne): MovableSetting | undefined {
   if (setting === undefined) return undefined;
   const { steps, own, isOrdered } = setting;
@@ -115,7 +118,7 @@ function borne(setting: MovableSetting | undefined, isBorne: IsBorne): MovableSe
   return kept.length < 2 ? undefined : { ...setting, steps: kept, own: kept.indexOf(steps[own]!) };
 }
 
-/** The scenario's world with more changes; `undefined` where it does not bear them, for whatever reason. */
+/** Builds the world with further overrides; `undefined` on any error. */
 function worldWith(asked: Asked, set: readonly string[]): (Described & { readonly world: WorldSpec }) | undefined {
   try {
     const { scenario, text } = openAsked({ ...asked, set: [...(asked.set ?? []), ...set] }).opened;
@@ -125,7 +128,7 @@ function worldWith(asked: Asked, set: readonly string[]): (Described & { readonl
   }
 }
 
-/** What can be moved with relays as they are, and with relays of the other kind; both in their places. */
+/** Merges the settings for both kinds of relay power. Those that differ depend on the relay switch. */
 function eitherOf(
   own: readonly (MovableSetting | undefined)[],
   others: readonly (MovableSetting | undefined)[],

@@ -1,4 +1,4 @@
-/** Simulations of advice, spread over workers of the worker that asks for them. */
+/** Runs the jobs of `advise` in this worker or in nested workers. */
 
 import type { SweepAnswer } from "../../library/sweep/port.ts";
 import { simulation } from "../../library/sweep/sweep-work.ts";
@@ -9,14 +9,13 @@ import type { Simulate } from "./rounds.ts";
 
 type Files = NonNullable<Asked["files"]>;
 
-/** What simulates jobs, so many at a time. */
 export interface Pool {
   readonly simulate: Simulate;
   readonly workers: number;
   readonly end: () => void;
 }
 
-/** What came of a job. */
+/** Runs a job synchronously. */
 export function simulated({
   job,
   files,
@@ -27,7 +26,10 @@ export function simulated({
   return answers;
 }
 
-/** @param script the engine's, for workers that help; `undefined`: this one does it all */
+/**
+ * Starts a runner.
+ * @param script the engine's script for nested workers; `undefined` runs jobs in this one
+ */
 export function startPool(files: Files, script: string | undefined): Pool {
   if (script === undefined) {
     return { workers: 1, end: () => {}, simulate: async (job) => simulated({ job, files }) };

@@ -1,4 +1,4 @@
-/** Where the nodes of a built world stand, and who they are. */
+/** Extracts node positions, roles, links and faults from a built world, for the animation. */
 import type { Board } from "../../../models/board/board.ts";
 import { boardCatalogue } from "../../../models/board/catalogue.ts";
 import { hopDistances } from "../../../models/topology/graph.ts";
@@ -14,7 +14,7 @@ import { isWriter } from "../../verdict/contest.ts";
 import type { FaultEntry, FaultsShown, ShownNode, SiteShown, Strike } from "../messages.ts";
 import { AlarmWatch } from "./alarm-watch.ts";
 
-/** As they are sold: one whose owner says what it has is no longer that. */
+/** Unmodified boards only: a customised one is not shown under its product name. */
 const COMPUTERS = new Set<Board>(Object.values(boardCatalogue));
 
 type Role = ShownNode["role"];
@@ -23,7 +23,7 @@ export function siteOf(built: Built): SiteShown {
   const { world, positions, scenario, protocols } = built;
   const hasLeaves = world.nodes.some(({ isLeaf }) => isLeaf === true);
   const medium = mediumOf(world.medium);
-  // Also where a map says where nodes stand whose links were measured.
+  // Also true for measured links with positions from a map.
   const isLinked = positions === undefined || scenario.settings.topology !== undefined;
   const pairs = isLinked ? pairsIn(medium, world.nodes.length) : undefined;
   const places = positions ?? placesOf(world.nodes, pairs!);
@@ -53,13 +53,13 @@ export function siteOf(built: Built): SiteShown {
   };
 }
 
-/** Of an audience of many, the first member's ears count in films. */
+/** With several subscribers, the animation follows the first. */
 function listenerIn({ audience, world }: Built): Pick<SiteShown, "listener"> {
   const first = audience.judged.slotOf.indexOf(0);
   return first < 0 || world.nodes[first]!.isGateway ? {} : { listener: first };
 }
 
-/** What a node's radio does while there is nothing to send. */
+/** Classifies a node's idle radio behaviour. */
 export function listeningOf(medium: Medium, node: number): NonNullable<ShownNode["listens"]> {
   if (medium.sleepsUnasked?.(node) || medium.hearsBroadcasts?.(node) === false) return "asleep";
   return medium.isAlwaysOn(node) ? "always" : "now and then";
@@ -67,7 +67,7 @@ export function listeningOf(medium: Medium, node: number): NonNullable<ShownNode
 
 type Pair = readonly [from: number, to: number];
 
-/** Each pair of neighbours once, whichever way they hear each other. */
+/** Each undirected link once. */
 function pairsIn(medium: Medium, nodes: number): readonly Pair[] {
   const pairs = new Map<number, Pair>();
   for (let from = 0; from < nodes; from++) {
@@ -79,7 +79,7 @@ function pairsIn(medium: Medium, nodes: number): readonly Pair[] {
   return [...pairs.values()];
 }
 
-/** As the charts of a run draw a network without positions: rings around its gateways. */
+/** Without positions, nodes are drawn in rings around the gateways, as in a run's charts. */
 function placesOf(nodes: Built["world"]["nodes"], pairs: readonly Pair[]) {
   const hops = hopsFrom(
     nodes.flatMap(({ isGateway }, node) => (isGateway ? [node] : [])),
@@ -94,21 +94,20 @@ function placesOf(nodes: Built["world"]["nodes"], pairs: readonly Pair[]) {
   return nodes.map(({ name }) => places.get(name)!);
 }
 
-/** The fewest hops from any of the roots; the first node is one where there is none. NaN: out of reach. */
+/** Hop counts from the nearest root, or from node 0 if there is none. NaN: unreachable. */
 function hopsFrom(roots: readonly number[], pairs: readonly Pair[], nodes: number): readonly number[] {
   const neighbours = Array.from({ length: nodes }, (): number[] => []);
   for (const [from, to] of pairs) {
     neighbours[from]!.push(to);
     neighbours[to]!.push(from);
   }
-  // All roots are one hop from a further vertex.
+  // A virtual vertex, one hop from all roots.
   neighbours.push(roots.length > 0 ? [...roots] : [0]);
   return Array.from(hopDistances({ order: nodes + 1, neighbours }, nodes), (hops) =>
     hops < 0 ? Number.NaN : hops - 1,
   );
 }
 
-/** `undefined` where nothing does. */
 function faultsShown(built: Built): FaultsShown | undefined {
   const { settings, readable } = built.scenario;
   const { faults = [] } = settings;
@@ -123,7 +122,10 @@ function faultsShown(built: Built): FaultsShown | undefined {
   };
 }
 
-/** A node is down until all that keeps it down is over. @param faults in the order of time */
+/**
+ * Overlapping outages of a node are merged.
+ * @param faults in time order
+ */
 function downsIn(faults: readonly WorldFault[]): readonly Strike[] {
   const downs: Strike[] = [];
   const open = new Map<number, { readonly fromUs: number; faults: number }>();

@@ -1,4 +1,4 @@
-/** Packed files that somebody gave to a page. */
+/** Unpacks compressed or archived uploads. */
 import { Gunzip } from "fflate";
 import { compressors } from "hyparquet-compressors";
 import { PartError } from "../../files/packed/part.ts";
@@ -6,10 +6,13 @@ import { unpacked } from "../../files/packed/unpacked.ts";
 import type { GivenPacked, Unpacked } from "../messages.ts";
 import { crc32 } from "./node/zlib.ts";
 
-/** A text in Chromium has no more characters. */
+/** About Chromium's maximum string length. */
 const MOST_BYTES = 5e8;
 
-/** @throws LogError where the file is broken, or holds too much */
+/**
+ * Unpacks a file, or lists its parts if one must be chosen.
+ * @throws LogError if it is corrupt or too large
+ */
 export async function unpackedFile({ name, content, part }: GivenPacked): Promise<Unpacked> {
   const bytes = new Uint8Array(await content.arrayBuffer());
   try {
@@ -22,16 +25,17 @@ export async function unpackedFile({ name, content, part }: GivenPacked): Promis
   }
 }
 
-// Unpacks gzip in a page. Browsers' own way refuses several streams that follow one another, as joined logs have them.
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
-/** Bytes that are unpacked at a time. */
 const PIECE = 65_536;
-/** At the end of each stream: a checksum, and a length. */
+/** Each gzip member ends with a checksum and a length. */
 const TRAILER = 8;
 
-/** In pieces, so that it can be ended. @throws Error where the bytes are broken */
+/**
+ * Decompresses gzip in chunks, so that it can be stopped. The browser's own decoder rejects the multi-member files of concatenated logs.
+ * @throws Error if the data is corrupt
+ */
 export async function* gunzip(bytes: Bytes): AsyncGenerator<Bytes> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let found: Bytes[] = [];

@@ -1,4 +1,4 @@
-/** The program of a page's worker: takes requests one after the other, and answers them. */
+/** Entry point of a page's worker: handles requests one at a time. */
 import "./node/globals.ts";
 import type { OnLog } from "../messages.ts";
 import { answerOnLog, isOnLog } from "./advise.ts";
@@ -6,7 +6,7 @@ import { answersTo, type Task } from "./answers.ts";
 import type { WorkerAnswer, WorkerRequest } from "./port.ts";
 import { Help } from "./worlds.ts";
 
-/** How long it works before it looks for messages, ms. Own choice: a page that stops something waits no longer. */
+/** Work between checks for messages, which bounds the delay of a cancellation. Our choice. */
 const AT_A_TIME_MS = 40;
 
 const port = globalThis as unknown as {
@@ -14,9 +14,9 @@ const port = globalThis as unknown as {
   postMessage(answer: WorkerAnswer, transfer: readonly ArrayBufferLike[]): void;
 };
 const open: (Task | OnLog)[] = [];
-/** What has not been answered to its end, with what others do for it. */
+/** Unfinished requests by id, with their helpers' progress. */
 const wanted = new Map<number, Help>();
-/** Ends advice with what is known. */
+/** Finishes advice early. */
 let ending = new AbortController();
 let isAtWork = false;
 
@@ -55,7 +55,7 @@ async function answer(task: Task | OnLog): Promise<void> {
       return;
     }
     const isTime = one === undefined || performance.now() - sinceMs >= AT_A_TIME_MS;
-    // Nobody sees progress more often than that.
+    // Progress is throttled to once per time slice.
     if (one !== undefined && (isTime || one.kind !== "progress")) port.postMessage(one, buffersOf(one));
     if (!isTime) continue;
     await new Promise((resolve) => setTimeout(resolve, one === undefined ? AT_A_TIME_MS : 0));
@@ -63,7 +63,7 @@ async function answer(task: Task | OnLog): Promise<void> {
   }
 }
 
-/** Columns change hands: they are not copied. */
+/** Typed arrays are transferred, not copied. */
 function buffersOf(answer: WorkerAnswer): readonly ArrayBufferLike[] {
   return Object.values(answer).flatMap((value) => (ArrayBuffer.isView(value) ? [value.buffer] : []));
 }

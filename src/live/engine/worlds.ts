@@ -1,4 +1,4 @@
-/** The worlds of a study that is judged in a page, each simulated by itself, in whichever worker. */
+/** Simulates individual seeds of a page's comparison, in any worker. */
 import type { ReadFile } from "../../library/scenario-file.ts";
 import { planOfText, type StudyPlan, type StudyRequest } from "../../library/sweep/plan.ts";
 import type { SweepAnswer } from "../../library/sweep/port.ts";
@@ -23,7 +23,7 @@ export class Worlds {
     this.results = new Results(this.plan, request);
   }
 
-  /** Simulates the world of a place in the list of seeds; yields the share done. */
+  /** Simulates one seed, yielding the fraction done. */
   *simulate(place: number): Generator<number, Told> {
     const told: SweepAnswer[] = [];
     const jobs = this.results.jobs(this.plan.seeds[place]!);
@@ -37,32 +37,35 @@ export class Worlds {
 
 let last: { readonly key: string; readonly worlds: Worlds } | undefined;
 
-/** The same study's worlds are asked for one by one. @throws {ScenarioError} */
+/**
+ * Returns a runner, reusing the last one for the same study.
+ * @throws {ScenarioError}
+ */
 export function worldsOf(asked: Asked, worlds: number): Worlds {
   const key = JSON.stringify([asked, worlds]);
   if (last?.key !== key) last = { key, worlds: new Worlds(asked, worlds) };
   return last.worlds;
 }
 
-/** What other workers do for the one that judges. */
+/** Tracks which seeds of a comparison helper workers have started or finished. */
 export class Help {
-  /** Worlds that are done, by their places in the list of seeds; those of the judging worker itself too. */
+  /** Results by seed index, including the comparing worker's own. */
   readonly told = new Map<number, Told>();
   readonly #begun = new Set<number>();
 
-  /** @param told left out: a worker has begun the world; `null`: it has given it up */
+  /** @param told the results; omitted when a helper starts the seed, `null` when it abandons it */
   note(place: number, told?: Told | null): void {
     if (told === undefined) this.#begun.add(place);
     else if (told === null) this.#begun.delete(place);
     else this.told.set(place, told);
   }
 
-  /** What was simulated before, when the same was asked. */
+  /** Adds cached results. */
   recall(told: ReadonlyMap<number, Told>): void {
     for (const [place, one] of told) this.told.set(place, one);
   }
 
-  /** The first of so many worlds that nobody is at; `undefined` where there is none. */
+  /** Returns the first seed that is neither started nor finished, if any. */
   nextOpen(worlds: number): number | undefined {
     for (let place = 0; place < worlds; place++) {
       if (!this.told.has(place) && !this.#begun.has(place)) return place;

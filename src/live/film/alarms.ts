@@ -1,15 +1,15 @@
-/** The alarms of one protocol's run: when each began, and whether anybody heard of it. */
+/** An alarm in one protocol's run: its onset, and whether it was detected. */
 
 export interface Alarm {
   readonly node: number;
   readonly beginUs: number;
   /** The first reading beyond the limit. */
   readonly value: number;
-  /** Infinity while it lasts. */
+  /** Infinity while active. */
   endUs: number;
-  /** Infinity where nobody has heard of it. */
+  /** Time of detection; Infinity if none. */
   heardUs: number;
-  /** When it was clear that it was missed; Infinity where it was not. */
+  /** Time at which it counted as missed; Infinity if it did not. */
   missedUs: number;
 }
 
@@ -20,7 +20,7 @@ export interface AlarmCounts {
 }
 
 export class Alarms {
-  /** In the order in which they began. */
+  /** In order of onset. */
   readonly list: Alarm[] = [];
   readonly #ofNode = new Map<number, Alarm[]>();
 
@@ -32,19 +32,19 @@ export class Alarms {
     else insert(own, alarm);
   }
 
-  /** The alarm that a node had last ended. */
+  /** Ends the node's latest alarm. */
   end(node: number, atUs: number): void {
     const alarm = this.#ofNode.get(node)?.findLast(({ beginUs }) => beginUs <= atUs);
     if (alarm !== undefined) alarm.endUs = Math.min(alarm.endUs, atUs);
   }
 
-  /** An alarm was heard of, or missed: another one of its node may have begun meanwhile. */
+  /** Marks an alarm as detected or missed. It is identified by its onset, since a later one may have begun. */
   decide(node: number, beginUs: number, what: "heardUs" | "missedUs", atUs: number): void {
     const alarm = this.#ofNode.get(node)?.find((one) => one.beginUs === beginUs);
     if (alarm !== undefined) alarm[what] = atUs;
   }
 
-  /** What was known at an instant. */
+  /** Returns the counts as of an instant. */
   countsAt(atUs: number): AlarmCounts {
     const counts = { begun: 0, heard: 0, missed: 0 };
     for (const { beginUs, heardUs, missedUs } of this.list) {
@@ -56,13 +56,13 @@ export class Alarms {
     return counts;
   }
 
-  /** The same alarm in another protocol's run: both have the same world. */
+  /** Finds the counterpart of an alarm from another protocol's run on the same seed. */
   like({ node, beginUs }: Alarm): Alarm | undefined {
     return this.#ofNode.get(node)?.find((alarm) => alarm.beginUs === beginUs);
   }
 }
 
-/** Keeps the order of time; nearly always the new one is the last. */
+/** Searches from the end, where new alarms nearly always belong. */
 function insert(alarms: Alarm[], alarm: Alarm): void {
   const after = alarms.findLastIndex(({ beginUs }) => beginUs <= alarm.beginUs);
   alarms.splice(after + 1, 0, alarm);

@@ -1,11 +1,10 @@
-/** Where nodes stand once somebody has moved them. */
+/** Lets the user move nodes and add gateways on the animation's map. */
 import { button } from "../dom.ts";
 import type { ShownNode, SiteShown } from "../messages.ts";
 
-/** Metres along x and y. */
 type Metres = readonly [x: number, y: number];
 
-/** How far buttons move a node: this share of the field's width. Own choice. */
+/** Distance per button press, as a fraction of the field's width. Our choice. */
 const STEP = 1 / 40;
 const DIRECTIONS = [
   ["←", "left", -1, 0],
@@ -15,13 +14,13 @@ const DIRECTIONS = [
 ] as const;
 
 export interface Tools {
-  /** What can be done with the chosen node. */
+  /** Buttons for the selected node. */
   readonly ofNode: readonly HTMLElement[];
   readonly ofAll: readonly HTMLElement[];
 }
 
 export class Arrangement {
-  /** The site with nodes where they are now. */
+  /** The site with the current positions. */
   readonly site: SiteShown;
   readonly #nodes: { -readonly [key in keyof ShownNode]: ShownNode[key] }[];
   readonly #onPlaced: ((nodes: readonly ShownNode[]) => void) | undefined;
@@ -32,7 +31,7 @@ export class Arrangement {
     this.#onPlaced = onPlaced;
   }
 
-  /** Whether nodes can be moved: where links decide, places change nothing. */
+  /** Positions have no effect in a topology defined by links. */
   get isFree(): boolean {
     return this.#onPlaced !== undefined && this.site.links === undefined;
   }
@@ -42,14 +41,14 @@ export class Arrangement {
     this.#nodes[node]!.y += byY;
   }
 
-  /** Nodes stay where they are now: the world is another. */
+  /** Reports the new positions, which starts a new simulation. */
   settle(): void {
     this.#onPlaced?.(this.#nodes);
   }
 
   /**
-   * Buttons for those who do not drag.
-   * @param move also moves a node on the maps
+   * Creates buttons as an alternative to dragging.
+   * @param move also moves the node on the maps
    */
   tools(chosen: () => number | undefined, move: (node: number, byMetres: Metres) => void): Tools {
     if (!this.isFree) return { ofNode: [], ofAll: [] };
@@ -68,7 +67,7 @@ export class Arrangement {
   }
 }
 
-/** With a gateway more, beside the node that is farthest from any. */
+/** Adds a gateway next to the node that is farthest from any gateway. */
 export function withGateway(nodes: readonly ShownNode[]): readonly ShownNode[] {
   const gateways = nodes.filter(({ role }) => role === "gateway");
   const way = (node: ShownNode) => distance(node, gateways);
@@ -82,7 +81,7 @@ type Place = Pick<ShownNode, "x" | "y">;
 const distance = ({ x, y }: Place, others: readonly Place[]) =>
   Math.min(...others.map((other) => Math.hypot(other.x - x, other.y - y)));
 
-/** Half as far away as its next neighbour, within the field, where most room is. */
+/** At half the distance to the nearest neighbour, inside the field, in the emptiest direction. */
 function freePlaceBeside(node: ShownNode, nodes: readonly ShownNode[]): Place {
   const others = nodes.filter(({ x, y }) => x !== node.x || y !== node.y);
   const away = others.length === 0 ? 1 : distance(node, others) / 2;

@@ -1,4 +1,4 @@
-/** What a viewer looks at, or waits for: one alarm, for which film after film is made until its settings suit. */
+/** Tracks the alarm that the viewer is watching or waiting for, across changes of settings. */
 import type { SiteShown } from "../messages.ts";
 import type { Alarm } from "./alarms.ts";
 import { alarmFor, type Followed, followed, type Goal, lookingFor, noneFor } from "./goal.ts";
@@ -8,14 +8,14 @@ import { type Shown, sentenceAt, sentenceOf } from "./sentences.ts";
 import { waitFor } from "./status.ts";
 import { clock } from "./words.ts";
 
-/** An alarm stays in the text for so long after its end, ms of the viewer's time. Own choice: time to read it. */
+/** Real time for which an alarm stays in the caption after it ends. Our choice: enough to read it. */
 const LINGER_MS = 3000;
 
 interface Looked {
   readonly alarm: Alarm;
-  /** What is known of it from films of other settings. */
+  /** Its outcome under earlier settings. */
   readonly before: Followed | undefined;
-  /** For the next film. */
+  /** Passed on to the next animation. */
   readonly followed: Followed;
 }
 
@@ -26,10 +26,9 @@ export class Attention {
   readonly #asksOn: boolean;
   #goal: Goal | undefined;
   #looked: Looked | undefined;
-  /** Why what was looked for is not shown. */
+  /** Why the requested alarm is not shown. */
   #missing = "";
 
-  /** @param asksOn whether settings can be changed beside the film */
   constructor(site: SiteShown, playhead: Playhead, shown: readonly Shown[], goal: Goal | undefined, asksOn: boolean) {
     this.#site = site;
     this.#playhead = playhead;
@@ -38,28 +37,31 @@ export class Attention {
     this.#asksOn = asksOn;
   }
 
-  /** The alarm that is looked at. */
+  /** The focused alarm. */
   get alarm(): Alarm | undefined {
     return this.#looked?.alarm;
   }
 
-  /** When its node first measured that alarm: from then on, messages are about it. */
+  /** Time of the alarm's first sample; later messages concern it. */
   get measuredUs(): number {
     return this.#looked!.followed.measuredUs;
   }
 
-  /** What became of it with other settings, by protocol. */
+  /** Its outcome under earlier settings, by protocol. */
   get before(): ReadonlyMap<string, string> {
     return this.#looked?.before?.before ?? new Map();
   }
 
-  /** What a film of other settings is to show. */
+  /** The alarm to show after a change of settings. */
   get goal(): Goal | undefined {
     if (this.#looked === undefined) return this.#goal;
     return followed(this.#looked.alarm, this.#site, this.#shown, this.#looked.followed);
   }
 
-  /** Looks at what was waited for. @returns whether that is over: it is simulated, or does not happen */
+  /**
+   * Focuses the awaited alarm once it is simulated.
+   * @returns whether the wait is over: it was found or does not occur
+   */
   pursue(): boolean {
     const goal = this.#goal;
     const alarm = goal && alarmFor(goal, this.#site, this.#shown);
@@ -70,30 +72,28 @@ export class Attention {
     return true;
   }
 
-  /** @param before what is known of the alarm from films of other settings */
+  /** @param before its outcome under earlier settings */
   look(alarm: Alarm, before?: Followed): void {
     this.#looked = { alarm, before, followed: followed(alarm, this.#site, this.#shown, before) };
   }
 
-  /** The viewer goes on without what was waited for. */
   stopWaiting(): void {
     this.#goal = undefined;
     this.#missing = "";
   }
 
-  /** The viewer wants to see what comes now, whatever was looked at. */
   leave(): void {
     this.stopWaiting();
     this.#looked = undefined;
   }
 
-  /** The viewer went to another time, where an alarm before or after it is no longer looked at. */
+  /** Drops the focus if the viewer has moved away from the alarm. */
   wander(): void {
     this.stopWaiting();
     if (!this.#isAtAlarm()) this.#looked = undefined;
   }
 
-  /** What is seen, or waited for. */
+  /** Describes what is shown or awaited. */
   sentence(): string {
     const { atUs } = this.#playhead;
     if (this.#goal !== undefined) return lookingFor(this.#goal, this.#shown);
@@ -103,7 +103,7 @@ export class Attention {
     return sentenceAt(this.#site, this.#shown, atUs, this.#lingerUs);
   }
 
-  /** How long it takes to simulate what is waited for; `undefined`: nothing is. */
+  /** Estimated time until the awaited instant is simulated; `undefined` if not waiting. */
   wait(filmings: readonly Filming[]): string | undefined {
     const { durationUs } = this.#site;
     if (this.#goal !== undefined)
@@ -111,19 +111,19 @@ export class Attention {
     return this.#isAhead() ? waitFor(filmings, this.#playhead.atUs) : undefined;
   }
 
-  /** What to do next, or why what was looked for is not shown. */
+  /** Suggests what to do next, or explains why the alarm is not shown. */
   hint(): string {
     if (this.alarm === undefined || !this.#asksOn) return this.#missing;
     return "Change a setting: the animation replays this alarm with it.";
   }
 
-  /** Whether the film stands at what is not simulated. */
+  /** Whether the playhead is beyond the simulated time. */
   #isAhead(): boolean {
     const simulatedUs = Math.min(...this.#shown.map(({ recording }) => recording.untilUs));
     return simulatedUs === 0 || this.#playhead.atUs > simulatedUs;
   }
 
-  /** Whether the film stands at the alarm that is looked at, or shortly before or after it. */
+  /** Whether the playhead is at or near the focused alarm. */
   #isAtAlarm(): boolean {
     const { atUs } = this.#playhead;
     const { alarm } = this;

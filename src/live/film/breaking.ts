@@ -1,4 +1,4 @@
-/** Lets a viewer break things, from the instant that the film shows on, and take that back. */
+/** Menu for injecting faults at the animation's current time, and for removing them. */
 import { make, say } from "../dom.ts";
 import type { FaultEntry, ShownFault, SiteShown } from "../messages.ts";
 import { faultWords } from "./fault-words.ts";
@@ -6,21 +6,20 @@ import { count } from "./words.ts";
 
 const US_PER_MS = 1000;
 const MS_PER_S = 1000;
-/** How far around a node it is jammed: this share of the field's longer side. Own choice: a corner. */
+/** Relative to the field's longer side. Our choice. */
 const CORNER = 1 / 6;
-/** Faults that are listed one by one, the last ones. Own choice. */
+/** Only the most recent faults are listed. Our choice. */
 const LISTED_MAX = 8;
 
-/** How long it can last; "" is for good. Own choice: a restart, a repair, a night. */
+/** "" is permanent. Our choice: a restart, a repair, a night. */
 const LENGTHS = ["1 min", "10 min", "1 h", "8 h", "24 h", ""];
 const USUAL = "1 h";
 
-/** Hears all that goes wrong from now on, and what did before. */
+/** Called with the new and the previous list of faults. */
 export type OnStruck = (faults: readonly FaultEntry[], before: readonly FaultEntry[]) => void;
 
-/** What somebody can do, with the chosen node or without one. */
 interface Choice {
-  /** `undefined`: not here. */
+  /** Button label; `undefined` if the action does not apply. */
   readonly text: (site: SiteShown, node: number | undefined) => string | undefined;
   readonly entry: (site: SiteShown, node: number) => FaultEntry;
 }
@@ -46,7 +45,7 @@ const CHOICES: readonly Choice[] = [
   },
 ];
 
-/** A node and its surroundings: a place or, where there are none, its neighbours. */
+/** Selects the nodes within a radius or, in a topology defined by links, the node and its neighbours. */
 export function cornerOf(site: SiteShown, node: number): FaultEntry["who"] {
   const { nodes, links } = site;
   if (links === undefined) {
@@ -54,13 +53,13 @@ export function cornerOf(site: SiteShown, node: number): FaultEntry["who"] {
     const longer = Math.max(side(nodes.map(({ x }) => x)), side(nodes.map(({ y }) => y)));
     return { near: nameOf(site, node), within: `${Math.max(1, Math.round(longer * CORNER))} m` };
   }
-  // The other end of a link is beside it: [from, to, from, to …].
+  // Links are [from, to, from, to …], so i ^ 1 is the other end.
   const others = links.flatMap((one, i) => (one === node ? [links[i ^ 1]!] : []));
   return [node, ...others].map((one) => nameOf(site, one));
 }
 
 export class Breaking {
-  /** Opens the choices. */
+  /** Toggles the menu. */
   readonly opener = make(
     "button",
     { type: "button", "aria-label": "Break something", "aria-expanded": "false" },
@@ -97,7 +96,7 @@ export class Breaking {
     return !this.#menu.hidden;
   }
 
-  /** @param node the chosen one */
+  /** @param node the selected node */
   show(node: number | undefined, atUs: number): void {
     this.#node = node;
     this.#atUs = atUs;
@@ -129,7 +128,7 @@ export class Breaking {
     this.#faults = faults;
     this.#open(false);
     this.#tellFaults();
-    // The next film gives the focus to what has it now, and has no choices open.
+    // The next animation restores the focus, and starts with the menu closed.
     this.opener.focus({ preventScroll: true });
     const entriesOf = (some: readonly ShownFault[]) => some.map(({ entry }) => entry);
     this.#onStruck(entriesOf(faults), entriesOf(before));

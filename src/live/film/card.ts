@@ -1,4 +1,4 @@
-/** The card below the maps: what is known of a node under each protocol. */
+/** The card below the maps that shows the selected node's status under each protocol. */
 import { make } from "../dom.ts";
 import { ENERGY, type ShownNode, type SiteShown } from "../messages.ts";
 import type { Tools } from "./arrangement.ts";
@@ -8,7 +8,6 @@ import { troubleOf } from "./fault-words.ts";
 import type { Shown } from "./sentences.ts";
 import { clock, count, energy, percent, reading } from "./words.ts";
 
-/** What the energy went into, as people say it. */
 const SPENT: { readonly [state in (typeof ENERGY)[number]]: string } = {
   sleep: "sleeping",
   cpu: "computing",
@@ -18,7 +17,6 @@ const SPENT: { readonly [state in (typeof ENERGY)[number]]: string } = {
   parts: "sensors and other parts",
 };
 
-/** The rest decides nothing. */
 const SPENT_MAX = 3;
 const LEAST_TOLD = 0.005;
 
@@ -37,7 +35,6 @@ const LISTENS = {
 const said = (one: Said | undefined) =>
   one === undefined ? "not known" : `${reading(one.value)}, at ${clock(one.atUs)}`;
 
-/** Instead of what is known once the film's first moments are simulated. */
 const AWAITED = "being simulated …";
 
 const ROWS: readonly (readonly [name: string, of: (facts: NodeFacts, node: ShownNode) => string])[] = [
@@ -60,7 +57,7 @@ function batteryOf({ charge, isSimulated }: NodeFacts, { isOnMains }: ShownNode)
   return isSimulated ? "not known" : AWAITED;
 }
 
-/** The largest parts of a total: "listening for nothing 61 %, sleeping 30 %, sending 5 % (of 1.2 J)". */
+/** Formats the largest shares: "listening for nothing 61 %, sleeping 30 %, sending 5 % (of 1.2 J)". */
 function spent(energyJ: readonly number[] | undefined): string {
   const total = energyJ?.reduce((sum, one) => sum + one, 0) ?? 0;
   if (energyJ === undefined || total === 0) return "not known";
@@ -72,7 +69,7 @@ function spent(energyJ: readonly number[] | undefined): string {
   return `${told.map(([name, share]) => `${name} ${percent(share)}`).join(", ")} (of ${energy(total)})`;
 }
 
-/** Shows one node at a time: chosen on a map, or from the list. */
+/** Shows one node, selected on a map or from a list. */
 export class Card {
   readonly element: HTMLElement;
   readonly #site: SiteShown;
@@ -83,10 +80,6 @@ export class Card {
   readonly breaking: Breaking | undefined;
   #told = "";
 
-  /**
-   * @param changed another node is chosen
-   * @param breaking left out: nothing can be broken
-   */
   constructor(site: SiteShown, changed: () => void, { ofNode, ofAll }: Tools, breaking: Breaking | undefined) {
     this.#site = site;
     this.breaking = breaking;
@@ -125,7 +118,7 @@ export class Card {
   }
 }
 
-/** A node under each protocol, side by side. */
+/** One column per protocol. */
 function tableOf(site: SiteShown, shown: readonly Shown[], node: number, atUs: number): HTMLElement {
   const facts = shown.map(({ recording }) => factsOf(recording, site, node, atUs));
   const heads = shown.map(({ label }) => make("th", { scope: "col" }, label));

@@ -1,19 +1,18 @@
-/** What somebody has chosen in a film, and finds again in the next one. */
 import type { SiteShown } from "../messages.ts";
 
-/** Left out: the film's own choice. */
+/** The viewer's choices, carried over to the next animation. Missing fields get defaults. */
 export interface Chosen {
   readonly protocols: readonly string[];
   readonly speed?: number | undefined;
   readonly isPlaying?: boolean;
   readonly node?: number | undefined;
-  /** Whether it is open what can be broken. */
+  /** Whether the fault menu is open. */
   readonly isBreaking?: boolean | undefined;
-  /** Where the film stands, µs. */
+  /** Playhead position. */
   readonly atUs?: number;
 }
 
-/** The chosen ones that there are; else the first and the last, of language models the first two. */
+/** The chosen protocols that still exist; by default the first and last, or the first two for language models. */
 export function protocolsOf({ protocols, writes }: SiteShown, chosen: Chosen | undefined): readonly string[] {
   const names = protocols.map(({ name }) => name);
   const still = chosen?.protocols.filter((name) => names.includes(name)) ?? [];

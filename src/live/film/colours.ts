@@ -1,4 +1,4 @@
-/** The colours of a film: few, and those of the page around it. */
+/** The animation's palette, derived from the page's theme. */
 
 export interface Colours {
   readonly ground: string;
@@ -12,14 +12,14 @@ export interface Colours {
 
 const NAMES = ["ground", "ink", "soft", "faint", "message", "alarm", "heard"] as const;
 
-/** Reads them from an element, whose style sheet knows the theme. */
+/** Reads the palette from an element's CSS variables. */
 export function coloursOf(element: HTMLElement): Colours {
   const style = getComputedStyle(element);
   const entries = NAMES.map((name) => [name, style.getPropertyValue(`--film-${name}`).trim()]);
   return Object.fromEntries(entries) as Colours;
 }
 
-/** The colour of a phase, 0 … 1, on a circle: nodes in step have one colour. */
+/** Maps a phase, 0 … 1, to a hue, so that phase-locked nodes share a colour. */
 export function phaseColour(phase: number): string {
   return Number.isNaN(phase) ? "transparent" : `hsl(${Math.round(phase * 24) * 15} 65% 52%)`;
 }

@@ -1,11 +1,10 @@
-/** Play, step, speed and time. */
+/** Playback controls: play, step, speed and time slider. */
 import { button, make, say } from "../dom.ts";
 import { coloursOf } from "./colours.ts";
 import { type Playhead, SPEEDS } from "./playhead.ts";
 import type { Recording } from "./recording.ts";
 import { clock, clockOf } from "./words.ts";
 
-/** Places of the slider. */
 const STEPS = 2000;
 
 export interface ControlWishes {
@@ -23,7 +22,7 @@ export class Controls {
   readonly #time = make("input", { type: "range", min: "0", max: `${STEPS}`, value: "0", "aria-label": "Time" });
   readonly #clock = make("span", { class: "film-clock" });
   readonly #strip = make("canvas", { class: "film-strip", "aria-hidden": "true", height: "10" });
-  /** What the strip shows. */
+  /** Key of the timeline last drawn, to skip redrawing. */
   #marked = "";
 
   constructor(durationUs: number, wishes: ControlWishes) {
@@ -49,7 +48,7 @@ export class Controls {
     say(this.#clock, clockOf(atUs, this.#durationUs));
   }
 
-  /** Marks above the slider: how far the run is simulated, and alarms; one that any protocol missed stands out. */
+  /** Draws the simulated span and the alarms above the slider, highlighting missed ones. */
   mark(recordings: readonly Recording[]): void {
     const strip = this.#strip;
     const colours = coloursOf(strip);

@@ -1,21 +1,21 @@
-/** Finds out whose readings lead through a node that is down, by the ways that their messages took. Pure. */
+/** Finds the nodes whose observed route leads through a node that is down. */
 import type { SiteShown, Strike } from "../messages.ts";
 import { namesOf, strikesAt } from "./fault-words.ts";
 import type { Recording } from "./recording.ts";
 import { clock } from "./words.ts";
 
-/** Longer ways are not followed. Own choice. */
+/** Our choice. */
 const HOPS_MAX = 16;
-/** Messages that are looked through, the newest first. Own choice: a millisecond. */
+/** Newest first. Our choice: about a millisecond of work. */
 const ROWS_MAX = 100_000;
 const UNKNOWN = -1;
 
-/** Nodes that are cut off at an instant, with what cuts them off; none where all gateways are down: that says it. */
+/** Maps each cut-off node to the outage that causes it. Empty if all gateways are down, which is reported separately. */
 export function cutOffAt(site: SiteShown, recording: Recording, atUs: number): ReadonlyMap<number, Strike> {
   const downs = new Map(strikesAt(site, atUs).flatMap((one) => (one.what === "down" ? [[one.node, one]] : [])));
   const cutOff = new Map<number, Strike>();
   if (downs.size === 0 || site.nodes.every(({ role }, node) => role !== "gateway" || downs.has(node))) return cutOff;
-  // Who looks for another way may have found one: only what was sent since then tells.
+  // With route repair, only frames sent since the outage show the current route.
   const fromUs = site.seeksRoutes ? Math.min(...Array.from(downs.values(), (one) => one.fromUs)) : 0;
   const next = nextHops(site, recording, fromUs, atUs);
   for (const node of next.keys()) {
@@ -27,7 +27,7 @@ export function cutOffAt(site: SiteShown, recording: Recording, atUs: number): R
   return cutOff;
 }
 
-/** To whom each node last sent a reading of its own. */
+/** The destination of each node's latest frame with a reading of its own. */
 function nextHops({ nodes }: SiteShown, { frames }: Recording, fromUs: number, atUs: number): Int32Array {
   const { from, to, origin, atUs: sentUs } = frames.columns;
   const next = new Int32Array(nodes.length).fill(UNKNOWN);
@@ -44,7 +44,7 @@ function nextHops({ nodes }: SiteShown, { frames }: Recording, fromUs: number, a
   return next;
 }
 
-/** "node-7 has been cut off since 12:34: its alarms would be missed."; "" where nobody is. */
+/** Formats "node-7 has been cut off since 12:34: its alarms would be missed."; "" if there is none. */
 export function cutOffWords(site: SiteShown, cutOff: ReadonlyMap<number, Strike>): string {
   if (cutOff.size === 0) return "";
   const strikes = [...cutOff.values()];

@@ -1,15 +1,15 @@
-/** Lets nodes be dragged on a map: any of them with a mouse, the chosen one with a finger, so that a page can still be scrolled. */
+/** Dragging of nodes on a map. A mouse drags any node; touch drags only the selected one, so that the page still scrolls. */
 
 export interface Grip {
-  /** The node at a point of the map, px. */
+  /** The node at a point, in px. */
   readonly at: (x: number, y: number) => number | undefined;
   readonly isChosen: (node: number) => boolean;
-  /** Moves a node by so many px. */
+  /** Moves a node by an offset in px. */
   readonly move: (node: number, byX: number, byY: number) => void;
   readonly drop: (node: number) => void;
 }
 
-/** A pointer that moves less than this has clicked, px. */
+/** A smaller movement is a click. */
 const CLICK_PX = 5;
 
 interface Held {
@@ -45,7 +45,7 @@ export function letDrag(canvas: HTMLCanvasElement, grip: Grip): void {
     hasDropped = dropped !== undefined;
     if (dropped !== undefined) grip.drop(dropped);
   };
-  // The click that ends a drag means no node: the page may even have moved under the pointer.
+  // Ignore the click that ends a drag: the page may have moved under the pointer.
   const ignoreOnce = (event: Event) => {
     if (hasDropped) event.stopImmediatePropagation();
     hasDropped = false;
@@ -53,7 +53,7 @@ export function letDrag(canvas: HTMLCanvasElement, grip: Grip): void {
   canvas.addEventListener("click", ignoreOnce, { capture: true });
   canvas.addEventListener("pointerup", release);
   canvas.addEventListener("pointercancel", release);
-  // A finger that begins on the chosen node moves it, and not the page.
+  // A touch on the selected node drags it instead of scrolling.
   canvas.addEventListener(
     "touchstart",
     (event) => {

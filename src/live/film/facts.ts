@@ -1,4 +1,4 @@
-/** What is known of a node at an instant. Pure. */
+/** A reading with its time. The queries below derive a node's status at an instant from a recording. */
 import { ENERGY, type SiteShown } from "../messages.ts";
 import { numberOf, RECEIVED, type Recording, UNKNOWN } from "./recording.ts";
 
@@ -8,20 +8,20 @@ export interface Said {
 }
 
 export interface NodeFacts {
-  /** Its last reading; `undefined`: none in the stretch that is kept. */
+  /** Its latest reading in the recorded window, if any. */
   readonly measured: Said | undefined;
-  /** The last reading of it that those have learnt who have to hear of alarms. */
+  /** Its latest reading that reached the sink. */
   readonly believed: Said | undefined;
-  /** Since when messages are kept; `undefined`: not at this instant. */
+  /** Start of the recorded window; `undefined` if the instant is outside it. */
   readonly keptFromUs: number | undefined;
-  /** Its messages since then, and how many of them did not arrive. */
+  /** Messages sent in the window, and how many were lost. */
   readonly sent: number;
   readonly lost: number;
-  /** Whether anything of the film is simulated yet. */
+  /** Whether any of the run has been simulated. */
   readonly isSimulated: boolean;
-  /** 0 … 1; `undefined`: on the mains, or not known. */
+  /** 0 … 1; `undefined` if mains-powered or unknown. */
   readonly charge: number | undefined;
-  /** In the order of ENERGY, J; `undefined`: not known. */
+  /** In the order of {@link ENERGY}, if known. */
   readonly energyJ: readonly number[] | undefined;
 }
 
@@ -42,7 +42,7 @@ export function factsOf(recording: Recording, site: SiteShown, node: number, atU
   };
 }
 
-/** When a node first measured an alarm, which may have begun since the reading before; its begin where that is not known. */
+/** Returns the time of an alarm's first sample, or its onset if that is unknown. */
 export function measuredUs(
   { events }: Recording,
   { node, beginUs }: { readonly node: number; readonly beginUs: number },
@@ -53,7 +53,7 @@ export function measuredUs(
   return beginUs;
 }
 
-/** What those who listen believe of a node. */
+/** Returns the latest reading of a node that reached the sink. */
 export function beliefIn(recording: Recording, site: SiteShown, node: number, atUs: number): Said | undefined {
   return lastSaid(recording, atUs, numberOf("delivered"), (row, columns) => {
     if (columns.origin[row] !== node) return false;
@@ -62,7 +62,7 @@ export function beliefIn(recording: Recording, site: SiteShown, node: number, at
   });
 }
 
-/** Reels have what there was to measure; a node that is down does not. */
+/** The trace has samples even while a node is down, so exclude those. */
 function measuredBy({ faults }: SiteShown, node: number) {
   const downs = faults?.strikes.filter((one) => one.node === node && one.what === "down") ?? [];
   return (row: number, { node: who, atUs }: EventColumns) =>

@@ -1,12 +1,12 @@
-/** Says what goes wrong in a film's world. */
+/** Formats injected faults for the animation. */
 import type { FaultEntry, ShownFault, SiteShown, Strike } from "../messages.ts";
 import { clock, count } from "./words.ts";
 
-/** More names than this are counted. Own choice: a line holds them. */
+/** Longer lists are shown as a count. Our choice: fits one line. */
 const NAMES_MAX = 3;
 const STATES: { readonly [kind: string]: string } = { partition: "cut off" };
 
-/** "node-7 down from 12:34 for 10 min" */
+/** Formats a fault: "node-7 down from 12:34 for 10 min". */
 export function faultWords({ entry, atUs }: ShownFault): string {
   const kind = String(entry.kind ?? "down");
   const state = STATES[kind] ?? kind.replace("-", " ");
@@ -26,15 +26,15 @@ function whoOf({ who = "all", pick }: FaultEntry): string {
 const listed = (names: readonly string[]) =>
   names.length > NAMES_MAX ? `${count(names.length)} nodes` : names.join(", ");
 
-/** "node-7, node-8", or how many they are. */
+/** Formats "node-7, node-8", or a count. */
 export const namesOf = ({ nodes }: SiteShown, some: readonly number[]) => listed(some.map((node) => nodes[node]!.name));
 
-/** What strikes nodes at an instant. */
+/** Returns the fault intervals that contain an instant. */
 export function strikesAt({ faults }: SiteShown, atUs: number): readonly Strike[] {
   return faults?.strikes.filter(({ fromUs, untilUs }) => fromUs <= atUs && atUs < untilUs) ?? [];
 }
 
-/** What is wrong with a node, to follow what is said of it: "; down since 12:34, until 22:34". */
+/** Formats a node's active faults as a suffix: "; down since 12:34, until 22:34". */
 export function troubleOf(site: SiteShown, node: number, atUs: number): string {
   const own = strikesAt(site, atUs).filter((one) => one.node === node);
   const told = own.map(({ what, fromUs, untilUs }) => {
@@ -48,7 +48,7 @@ function untilWords({ durationUs }: SiteShown, untilUs: number): string {
   return untilUs < durationUs ? `until ${clock(untilUs)}` : "until the end";
 }
 
-/** What is broken at an instant: "The gateway is down until 12:34. node-7 is jammed for good."; "" where nothing is. */
+/** Formats all active faults: "The gateway is down until 12:34. node-7 is jammed for good."; "" for none. */
 export function brokenAt(site: SiteShown, atUs: number): string {
   const alike = Map.groupBy(strikesAt(site, atUs), ({ what, untilUs }) => `${what} ${untilWords(site, untilUs)}.`);
   return Array.from(alike, ([state, strikes]) => {

@@ -1,4 +1,4 @@
-/** A film of a scenario: two protocols side by side, in one world and on one clock. */
+/** Plays an animation of two protocols side by side, on the same seed and clock. */
 import { make, onOtherSurroundings } from "../dom.ts";
 import type { Asked, Engine, ShownNode, SiteShown } from "../messages.ts";
 import type { Alarm } from "./alarms.ts";
@@ -18,13 +18,13 @@ import { type Filming, film } from "./reels.ts";
 import { Headline, Progress } from "./status.ts";
 import { tellTimesBy } from "./words.ts";
 
-/** How often numbers change at most, ms: running ones cannot be read. Own choice. */
+/** Faster updates are unreadable. Our choice. */
 const NUMBERS_MS = 200;
-/** After a pause of the browser the film goes on where it was, ms. */
+/** Limits the jump after the browser has paused. */
 const LONGEST_STEP_MS = 100;
-/** Time between pictures while the engine needs the processors, ms. Own choice: 30 a second look smooth. */
+/** Frame interval while the engine needs the CPU. Our choice: 30 frames a second look smooth. */
 const PICTURE_MS = 30;
-/** The share of a film that lies before an alarm for which it is made again: what others had learnt before. Own choice. */
+/** When re-recording around an alarm, the part of the window before it, which shows earlier deliveries. Our choice. */
 const BEFORE_ALARM = 0.25;
 
 export interface FilmOptions {
@@ -32,11 +32,11 @@ export interface FilmOptions {
   readonly asked: Asked;
   readonly site: SiteShown;
   readonly chosen?: Chosen | undefined;
-  /** Hears where a viewer has put nodes, and gateways that were added; left out: nodes stay where they are. */
+  /** Enables moving nodes and adding gateways. */
   readonly onPlaced?: ((nodes: readonly ShownNode[]) => void) | undefined;
-  /** Hears what a viewer has broken; left out: nothing can be. */
+  /** Enables fault injection. */
   readonly onStruck?: OnStruck | undefined;
-  /** The alarm to which it goes by itself; left out: it begins with the first. */
+  /** The alarm to jump to. Default: the first. */
   readonly goal?: Goal | undefined;
 }
 
@@ -56,11 +56,10 @@ export class Film {
   readonly #calm = matchMedia("(prefers-reduced-motion: reduce)");
   readonly #ended = new AbortController();
   readonly #attention: Attention;
-  /** Where the viewer was before settings changed, µs. */
+  /** Playhead position before the settings changed. */
   readonly #beforeUs: number | undefined;
-  /** As chosen by the viewer. */
   #speed: number | undefined;
-  /** It waits for the next film, which has what was broken: whether that is to play. */
+  /** Set while waiting for a rerun with new faults: whether that should play. */
   #held: boolean | undefined;
   #isStale = true;
   #lastMs = 0;
@@ -115,7 +114,7 @@ export class Film {
     return { protocols, speed: this.#speed, isPlaying, node, isBreaking: breaking?.isOpen, atUs };
   }
 
-  /** What a film of other settings is to show: the alarm that is looked at, or waited for. */
+  /** The alarm to show after a change of settings. */
   get goal(): Goal | undefined {
     return this.#attention.goal;
   }
@@ -149,7 +148,7 @@ export class Film {
     return new Recording(this.#site.nodes.length, this.#site.durationUs, keepFromUs);
   }
 
-  /** Simulates all protocols from the beginning, and keeps messages from an instant on. */
+  /** Simulates all protocols from the start, recording messages from `keepFromUs` on. */
   #filmAll(keepFromUs: number): void {
     for (const panel of this.#panels) this.#film(panel, keepFromUs);
   }
@@ -161,14 +160,14 @@ export class Film {
     this.#change();
   }
 
-  /** The picture is another: it is drawn, and told, at once. */
+  /** Forces an immediate update of the maps and text. */
   #change(): void {
     this.#isStale = true;
     this.#numbersMs = 0;
     this.#headline.hurry();
   }
 
-  /** Plays from where the viewer was, or else from where something happens. */
+  /** Starts at the previous position, or else just before the first alarm. */
   #begin(isPlaying = !this.#calm.matches): void {
     if (this.#beforeUs === undefined) this.#playhead.approach(this.#site.firstAlarmUs ?? 0);
     else this.#playhead.atUs = Math.min(this.#beforeUs, this.#site.durationUs);
@@ -176,7 +175,7 @@ export class Film {
     this.#change();
   }
 
-  /** The next film goes on from here, and needs the workers. */
+  /** Pauses and frees the workers for the next animation. */
   #hold(): void {
     this.#held ??= this.#playhead.isPlaying;
     for (const { stop } of this.#filmings.values()) stop();
@@ -186,7 +185,7 @@ export class Film {
   }
 
   #play(isPlaying: boolean): void {
-    // Who does not wait goes on without the change; it may have been refused.
+    // Playing while held resumes without the change, which may have been rejected.
     if (this.#held !== undefined) this.#filmAll(this.#panels[0]!.recording.stretch.fromUs);
     this.#held = undefined;
     if (isPlaying && this.#playhead.atUs >= this.#site.durationUs) this.#playhead.atUs = 0;
@@ -195,7 +194,7 @@ export class Film {
     this.#change();
   }
 
-  /** After the viewer has taken the film elsewhere. */
+  /** Called after the viewer moves the playhead. */
   #wander(): void {
     this.#attention.wander();
     this.#change();
@@ -212,7 +211,7 @@ export class Film {
     this.#wander();
   }
 
-  /** To the next message or alarm, in slow motion: hops are seen one by one. */
+  /** Steps to the next message or alarm in slow motion, to show single hops. */
   #step(): void {
     const { atUs } = this.#playhead;
     const nextUs = Math.min(...this.#panels.map(({ recording }) => recording.nextAfter(atUs)));
@@ -222,7 +221,7 @@ export class Film {
     this.#wander();
   }
 
-  /** Shows an alarm from close by. */
+  /** Plays an alarm in real time. */
   #approach({ node, beginUs }: Alarm): void {
     this.#card.choose(node);
     if (!this.#panels.every(({ recording }) => recording.keeps(beginUs))) {
@@ -231,7 +230,7 @@ export class Film {
     }
     const { measuredUs } = this.#attention;
     this.#playhead.approachClosely(measuredUs, this.#speed);
-    // Of what does not move, the alarm itself is seen.
+    // With reduced motion, jump straight to the alarm.
     if (this.#calm.matches) this.#playhead.atUs = measuredUs;
     this.#playhead.isPlaying = !this.#calm.matches;
     this.#change();
@@ -249,7 +248,7 @@ export class Film {
     if (nowMs - this.#numbersMs >= NUMBERS_MS) this.#tell(nowMs);
   };
 
-  /** Until when all that is shown is simulated. */
+  /** The time up to which all panels are simulated. */
   get #simulatedUs(): number {
     return Math.min(...this.#panels.map(({ recording }) => recording.untilUs));
   }
@@ -265,7 +264,7 @@ export class Film {
     return this.#held === undefined ? this.#attention.sentence() : "The network is simulated again, with this change …";
   }
 
-  /** Brings numbers and sentences up to date. */
+  /** Updates counters and captions. */
   #tell(nowMs: number): void {
     this.#numbersMs = nowMs;
     const isSought = this.#attention.goal === "missed";
@@ -292,7 +291,7 @@ export class Film {
     this.#progress.tell(filmings, atUs, wait !== undefined);
     this.#card.show(this.#panels, atUs);
     this.#headline.tell(nowMs, () => this.#sentence(), wait ?? this.#attention.hint());
-    // With the story the film has grown, and may have moved away from under its viewer.
+    // The explanation may have pushed the animation out of view.
     if (isSought && hasArrived) this.#headline.element.scrollIntoView({ block: "nearest" });
   }
 }

@@ -1,30 +1,26 @@
-/** What a film goes to by itself, as soon as it is simulated. Pure. */
 import type { SiteShown } from "../messages.ts";
 import type { Alarm } from "./alarms.ts";
 import { measuredUs } from "./facts.ts";
 import { becameOf, type Shown } from "./sentences.ts";
 import { clock } from "./words.ts";
 
-/**
- * An alarm that somebody looks at: films of other settings go to it again. Their world has it too, since sensors measure the same there,
- * whatever the settings.
- */
+/** An alarm followed across changes of settings. It recurs because sensor readings do not depend on them. */
 export interface Followed {
-  /** A name: with a gateway more, all numbers are others. */
+  /** By name, since adding a gateway renumbers the nodes. */
   readonly node: string;
   readonly beginUs: number;
-  /** When its node first measured it. */
+  /** Time of its first sample. */
   readonly measuredUs: number;
-  /** From where on messages were kept. */
+  /** Start of the recorded window. */
   readonly keepFromUs: number;
-  /** What became of it when somebody first looked at it, by protocol: "missed", "heard after 3 s". */
+  /** Its outcome when first viewed, by protocol: "missed", "heard after 3 s". */
   readonly before: ReadonlyMap<string, string>;
 }
 
-/** "missed": the first alarm that the first protocol missed. */
+/** The alarm to jump to; "missed" is the first one that the first protocol missed. */
 export type Goal = "missed" | Followed;
 
-/** The alarm that a film is to go to; `undefined`: it is not simulated yet; `null`: there is none. */
+/** Finds the goal's alarm; `undefined` if not yet simulated, `null` if there is none. */
 export function alarmFor(goal: Goal, site: SiteShown, [first]: readonly Shown[]): Alarm | undefined | null {
   const { alarms, untilUs } = first!.recording;
   const isOver = untilUs >= site.durationUs;
@@ -35,19 +31,22 @@ export function alarmFor(goal: Goal, site: SiteShown, [first]: readonly Shown[])
   return untilUs > goal.measuredUs ? (alarm ?? null) : undefined;
 }
 
-/** What is said while the alarm is looked for. */
+/** Caption while searching for the alarm. */
 export function lookingFor(goal: Goal, [first]: readonly Shown[]): string {
   if (goal === "missed") return `Looking for an alarm that ${first!.label} missed …`;
   return `The same alarm with the new settings: ${goal.node} at ${clock(goal.beginUs)} …`;
 }
 
-/** What is said where there is none. */
+/** Caption if the alarm does not occur. */
 export function noneFor(goal: Goal, [first]: readonly Shown[]): string {
   if (goal === "missed") return `${first!.label} missed no alarm in this run.`;
   return `The changed run has no alarm of ${goal.node} at ${clock(goal.beginUs)}.`;
 }
 
-/** To be found again in the next film. @param before what was followed until now */
+/**
+ * Describes an alarm so that the next animation can find it.
+ * @param before the alarm followed so far
+ */
 export function followed(alarm: Alarm, site: SiteShown, shown: readonly Shown[], before?: Followed): Followed {
   const node = site.nodes[alarm.node]!.name;
   const isSame = before?.node === node && before.beginUs === alarm.beginUs;

@@ -1,4 +1,4 @@
-/** Says what the marks of a film mean: only those that there are. */
+/** The animation's legend. It lists only the symbols that occur. */
 import { make } from "../dom.ts";
 import type { SiteShown } from "../messages.ts";
 import type { Recording } from "./recording.ts";
@@ -7,7 +7,7 @@ import { listening } from "./still.ts";
 const SVG = "http://www.w3.org/2000/svg";
 
 const RING = { cx: "8", cy: "8", r: "4.5", stroke: "var(--film-soft)", "stroke-width": "1.5" };
-/** The shapes are drawn here as on the maps. */
+/** Same shapes as on the maps. */
 const SHAPES = {
   gateway: [["rect", { x: "2", y: "2", width: "12", height: "12", rx: "2", fill: "var(--film-ink)" }]],
   always: [["circle", { ...RING, fill: "var(--film-soft)" }]],
@@ -37,7 +37,7 @@ const SHAPES = {
 
 type Shape = keyof typeof SHAPES;
 
-/** Marks that come and go, and whether a recording has any. */
+/** Entries that appear once a recording contains their symbol. */
 const MOVING: readonly (readonly [shape: Shape, text: string, isIn: (recording: Recording) => boolean])[] = [
   ["message", "reading on its way", ({ has }) => has.readings],
   ["other", "other radio traffic", ({ has }) => has.others],
@@ -61,13 +61,13 @@ export class Legend {
     for (const { element } of this.#moving) element.hidden = true;
   }
 
-  /** Names what has come into the recordings. */
+  /** Reveals the entries that now occur. */
   tell(recordings: readonly Recording[]): void {
     for (const { element, isIn } of this.#moving) if (element.hidden) element.hidden = !recordings.some(isIn);
   }
 }
 
-/** Gateways and nodes, by how they listen, and what is wrong with them. */
+/** Entries for gateways, duty-cycling modes and faults. */
 function standing({ nodes, faults }: SiteShown): readonly HTMLElement[] {
   const others = nodes.filter(({ role }) => role !== "gateway");
   const ways = new Set(others.map(listening));

@@ -1,4 +1,4 @@
-/** The map of a protocol's nodes: a still picture, and one above it of what moves. */
+/** One protocol's map: a static canvas of nodes under a canvas of moving marks. */
 import { make } from "../dom.ts";
 import type { SiteShown } from "../messages.ts";
 import { type Colours, coloursOf } from "./colours.ts";
@@ -11,26 +11,24 @@ import { Viewer } from "./scene.ts";
 import type { Snapshot } from "./snapshots.ts";
 import { drawStill, looksOf } from "./still.ts";
 
-/** How a map is looked at. */
 export interface Look {
   readonly atUs: number;
-  /** For how long a message is seen. */
+  /** Simulated time for which a message stays visible. */
   readonly glowUs: number;
   readonly chosen: number | undefined;
-  /** Whether nothing may fly about. */
+  /** Reduced motion. */
   readonly isCalm: boolean;
 }
 
-/** What a viewer asks of a map. */
 export interface MapWishes {
   readonly node: (node: number | undefined) => void;
-  /** Left out: nodes cannot be moved. */
+  /** Absent if nodes cannot be moved. */
   readonly move?: (node: number, byMetres: readonly [x: number, y: number]) => void;
-  /** Nodes stay where they were moved. */
+  /** Called when a drag ends. */
   readonly drop: () => void;
 }
 
-/** More pixels than this a point of the page cost time and show no more. Own choice. */
+/** A higher ratio costs time without visible gain. Our choice. */
 const PIXELS_MAX = 2;
 
 export class NodeMap {
@@ -41,7 +39,7 @@ export class NodeMap {
   #recording: Recording;
   #viewer: Viewer;
   #fitted: { readonly places: Places; readonly colours: Colours } | undefined;
-  /** What the still picture shows, and how that looks; `null`: it has to be drawn. */
+  /** The snapshot on the static canvas and its appearance key; `null` forces a redraw. */
   #shown: Snapshot | undefined | null = null;
   #looks = Number.NaN;
   #chosen: number | undefined;
@@ -68,7 +66,7 @@ export class NodeMap {
     });
   }
 
-  /** A node was moved: the others stay where they are. */
+  /** Moves one node without refitting the map. */
   moved(node: number, [byX, byY]: readonly [x: number, y: number]): void {
     if (this.#fitted === undefined) return;
     const { x, y, pxPerMetre } = this.#fitted.places;
@@ -77,7 +75,7 @@ export class NodeMap {
     this.#shown = null;
   }
 
-  /** Shows another recording, under a name for those who do not see it. */
+  /** Switches to another recording; `name` is the accessible label. */
   show(recording: Recording, name: string): void {
     this.#recording = recording;
     this.#viewer = new Viewer(recording, this.#site.nodes.length);
@@ -85,7 +83,7 @@ export class NodeMap {
     this.#moving.setAttribute("aria-label", name);
   }
 
-  /** Fits the map into its place, in the colours that the page has now. */
+  /** Refits the map to its element and rereads the theme colours. */
   fit(): void {
     const width = this.element.clientWidth;
     if (width === 0) return;

@@ -1,30 +1,29 @@
-/** Puts a film into a page. */
+/** Mounts an animation in a page. */
 import { dress, make, say } from "../dom.ts";
 import type { Asked, Engine, Scene, ShownNode } from "../messages.ts";
 import type { OnStruck } from "./breaking.ts";
 import { Film } from "./film.ts";
 import { STYLE } from "./style.ts";
 
-/** A film in a page: called, it ends, and leaves its place empty. */
+/** Handle of a mounted animation. Calling it unmounts the animation. */
 export interface Showing {
   (): void;
   /**
-   * Shows the scenario with other settings; what the viewer has chosen stays. The settings are those of `asked`. The seed is not, once
-   * {@link Showing.watch} was called: the scene decides it until the next one, since a missed alarm is found again in its own world only.
+   * Shows the scenario with other settings, keeping the viewer's choices. After {@link AnimationHandle.watch} the scene's seed stays in
+   * effect, since a missed alarm recurs only with that seed.
    */
   readonly show: (asked: Asked) => void;
   /**
-   * Shows the world of a scene, and goes to the first alarm that its first protocol missed there. Questions beside the film are best
-   * asked about `scene.asked`: sliders then begin where the film does.
+   * Shows a scene and jumps to the first alarm that its first protocol missed. Give the what-if panel `scene.asked` too, so that both
+   * agree.
    */
   readonly watch: (scene: Scene) => void;
 }
 
 /**
- * Shows a film of a scenario: at first its first and its last protocol, side by side.
- * @param onPlaced hears of all nodes when somebody has moved one, or added a gateway, and may {@link Showing.show} that world; left out:
- * nodes cannot be moved
- * @param onStruck hears what goes wrong once somebody has broken something, and may show that world, too; left out: nothing can be broken
+ * Mounts an animation, initially of the first and last protocol.
+ * @param onPlaced enables moving nodes and adding gateways; called with all nodes
+ * @param onStruck enables fault injection; called with the new faults
  */
 export function mountFilm(
   place: HTMLElement,
@@ -41,7 +40,7 @@ export function mountFilm(
   place.append(said, unlike, stage);
   let film: Film | undefined;
   let stop = () => {};
-  /** The world that was last asked for by a scene. */
+  /** Seed of the most recent scene. */
   let seed: Pick<Asked, "seed"> = {};
 
   const open = (next: Asked, scene?: Scene) => {
@@ -56,7 +55,7 @@ export function mountFilm(
       const chosen = scene === undefined ? (film?.chosen ?? first) : { protocols: scene.protocols };
       const goal = scene === undefined ? film?.goal : "missed";
       film?.end();
-      // An empty stage would let the page scroll up, until the new maps have their heights.
+      // Keep the height until the new maps are sized, or the page would scroll.
       stage.style.minHeight = `${stage.offsetHeight}px`;
       stage.replaceChildren();
       film = new Film(stage, {
@@ -73,7 +72,7 @@ export function mountFilm(
           stage.style.minHeight = "";
         }),
       );
-      // Somebody who moves a node by buttons finds them under the same finger.
+      // Keep the focus on the same button, for repeated moves.
       controlsIn(stage)[focused]?.focus({ preventScroll: true });
     });
   };

@@ -1,4 +1,4 @@
-/** Draws what moves: messages under way, losses, alarms, and who is awake for them. */
+/** Draws a map's moving marks: frames in flight, losses, alarms, faults and labels. */
 import type { SiteShown } from "../messages.ts";
 import type { Colours } from "./colours.ts";
 import { strikesAt } from "./fault-words.ts";
@@ -8,24 +8,22 @@ import { GATEWAY_SCALE, listening } from "./still.ts";
 import { percent } from "./words.ts";
 
 const ROUND = 2 * Math.PI;
-/** Lines of about one age are drawn at once, in one strength: a line of its own each takes ten times as long. */
+/** Lines of similar age share one stroke call, which is ten times faster than one each. */
 const AGES = 4;
-/** How strong lines are at first: readings, and all else on the air. Own choices. */
+/** Initial opacity of readings and of other traffic. Our choices. */
 const STRONG = 0.8;
 const FAINT = 0.4;
-/** Share of its glow in which a message reaches its end. Own choice: an eye can follow. */
+/** Fraction of a message's visible time that it takes to arrive. Our choice: slow enough to follow. */
 const UNDER_WAY = 0.45;
-/** Rings around senders of broadcasts, px beyond the node. */
+/** Growth of the ring around a broadcasting node. */
 const RING_PX = 26;
-/** Of more rings only the newest are drawn. Own choice. */
+/** Only the newest are drawn. Our choice. */
 const RINGS_MAX = 400;
-/** Names are written beside so many alarms. */
 const NAMES_MAX = 6;
-/** So many machines have theirs always. Own choice: more have no room. */
+/** Up to this many machines are always labelled. Our choice: more do not fit. */
 const MACHINES_MAX = 12;
-/** Who computes less is idle, to a reader. */
+/** Below this, a machine is shown as idle. */
 const LEAST_TOLD = 0.005;
-/** The height of a name. */
 const NAME_PX = 12;
 
 export interface Drawn {
@@ -33,11 +31,10 @@ export interface Drawn {
   readonly site: SiteShown;
   readonly places: Places;
   readonly colours: Colours;
-  /** Whether nothing may fly about: messages are lines that fade. */
+  /** Reduced motion: messages are drawn as fading lines. */
   readonly isCalm: boolean;
-  /** Nodes whose messages do not get through. */
   readonly cutOff: readonly number[];
-  /** In which share of the time a node computes for a language model. */
+  /** Fraction of time that a node computes for a language model. */
   readonly computing: (node: number) => number;
 }
 
@@ -58,7 +55,7 @@ export function drawMoving(drawn: Drawn, scene: Scene, atUs: number, chosen: num
   drawNames(drawn, scene, chosen);
 }
 
-/** Lines from senders to their addressees, the younger the stronger. */
+/** Unicast frames: lines that fade with age. */
 function drawLines(drawn: Drawn, marks: Marks, colour: string, strength: number): void {
   const { context, places, isCalm } = drawn;
   const { x, y, radius } = places;
@@ -79,7 +76,7 @@ function drawLines(drawn: Drawn, marks: Marks, colour: string, strength: number)
   context.globalAlpha = 1;
 }
 
-/** What a broadcast does: it spreads to all around. */
+/** Broadcasts: expanding rings. */
 function drawRings(
   { context, places: { x, y, radius }, isCalm }: Drawn,
   { count, node, to, age }: Marks,
@@ -102,7 +99,7 @@ function drawRings(
   context.globalAlpha = 1;
 }
 
-/** A machine that computes has a disc, the stronger the more of the time. */
+/** A disc whose opacity shows the machine's load. */
 function drawComputing({ context, site, places: { x, y, radius }, colours, computing }: Drawn): void {
   if (!site.writes) return;
   context.fillStyle = colours.heard;
@@ -113,7 +110,7 @@ function drawComputing({ context, site, places: { x, y, radius }, colours, compu
   context.globalAlpha = 1;
 }
 
-/** Nodes that do not always listen are filled while they send, or are sent something. */
+/** Duty-cycled nodes are filled while they send or are addressed. */
 function drawAwake({ context, site, places }: Drawn, { count, node, to }: Marks, colour: string): void {
   const { x, y, radius } = places;
   const half = Math.max(1, radius * 0.55);
@@ -121,7 +118,7 @@ function drawAwake({ context, site, places }: Drawn, { count, node, to }: Marks,
   for (let i = 0; i < 2 * count; i++) {
     const one = i < count ? node[i]! : to[i - count]!;
     if (one < 0 || listening(site.nodes[one]!) === "always") continue;
-    // A path of thousands of circles takes many times as long as thousands of squares.
+    // Thousands of squares are much faster than thousands of circles.
     if (half < 2) context.fillRect(x[one]! - half, y[one]! - half, 2 * half, 2 * half);
     else fillCircle(context, x[one]!, y[one]!, half);
   }
@@ -133,13 +130,13 @@ function fillCircle(context: CanvasRenderingContext2D, x: number, y: number, rad
   context.fill();
 }
 
-/** The wave of a reading through the mesh: who has just learnt of it. */
+/** Rings around nodes that have just received a reading. */
 function drawLearnt({ context, site, places, colours }: Drawn, { count, node, age }: Marks): void {
   context.strokeStyle = colours.heard;
   context.lineWidth = Math.max(1, places.radius / 3);
   context.beginPath();
   for (let i = 0; i < Math.min(count, RINGS_MAX); i++) {
-    if (age[i]! < UNDER_WAY / 2) continue; // the message is still seen on its way
+    if (age[i]! < UNDER_WAY / 2) continue; // still drawn in flight
     const scale = site.nodes[node[i]!]!.role === "gateway" ? GATEWAY_SCALE * 1.4 : 1;
     const ring = places.radius * scale + 3;
     context.moveTo(places.x[node[i]!]! + ring, places.y[node[i]!]!);
@@ -159,7 +156,7 @@ function drawHeads({ context, places: { x, y, radius }, colours }: Drawn, { coun
   }
 }
 
-/** Crosses; small ones where only one of several copies was lost. */
+/** Crosses; small ones for a broadcast lost at one receiver. */
 function drawLosses({ context, places: { x, y, radius }, colours }: Drawn, { count, node, to }: Marks): void {
   context.strokeStyle = colours.alarm;
   context.lineWidth = Math.max(1.2, radius / 3);
@@ -175,7 +172,7 @@ function drawLosses({ context, places: { x, y, radius }, colours }: Drawn, { cou
   context.stroke();
 }
 
-/** A node in alarm is a filled disc, which turns once somebody has heard of it. */
+/** A disc that changes colour when the alarm is detected. */
 function drawAlarms({ context, places: { x, y, radius }, colours }: Drawn, { alarms }: Scene, atUs: number): void {
   const size = Math.max(4, radius * 1.7);
   for (const { node, heardUs } of alarms) {
@@ -184,10 +181,7 @@ function drawAlarms({ context, places: { x, y, radius }, colours }: Drawn, { ala
   }
 }
 
-/**
- * Nodes that are down are crossed out, whatever else is drawn there; those that are cut off are struck out in a ring, and those that are
- * jammed have a broken ring.
- */
+/** Down: a cross. Cut off: a slashed ring. Jammed: a dashed ring. */
 function drawStruck({ context, site, places: { x, y, radius }, colours, cutOff }: Drawn, atUs: number): void {
   const crosses = new Path2D();
   context.save();
@@ -217,7 +211,7 @@ function drawStruck({ context, site, places: { x, y, radius }, colours, cutOff }
     crosses.moveTo(atX - side, atY + side);
     crosses.lineTo(atX + side, atY - side);
   }
-  // On any ground, a cross has an edge.
+  // An outline keeps the cross visible on any background.
   for (const [colour, width] of [
     [colours.ground, 5],
     [colours.ink, 2.2],
@@ -256,7 +250,7 @@ function drawNames(drawn: Drawn, { alarms }: Scene, chosen: number | undefined):
   }
 }
 
-/** Above the node; below it where there is no room. */
+/** Above the node, or below if there is no room. */
 function drawWords(
   { context, places: { x, y, radius, width } }: Drawn,
   node: number,

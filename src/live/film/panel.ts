@@ -1,4 +1,4 @@
-/** One protocol of a film: its name, its counters, its map and the alarms that it missed. */
+/** One protocol's panel in the animation: selector, counters, map and alarm outcomes. */
 import { make, say } from "../dom.ts";
 import type { SiteShown } from "../messages.ts";
 import type { Alarm, Alarms } from "./alarms.ts";
@@ -11,7 +11,6 @@ import { FULL } from "./still.ts";
 import { Story } from "./story.ts";
 import { clock } from "./words.ts";
 
-/** What a viewer asks of a panel. */
 export interface PanelWishes extends MapWishes {
   readonly alarm: (alarm: Alarm) => void;
   readonly protocol: () => void;
@@ -49,7 +48,6 @@ export class Panel {
     return this.#choice.value;
   }
 
-  /** Its name for people. */
   get label(): string {
     return this.#site.protocols.find(({ name }) => name === this.protocol)!.label;
   }
@@ -64,30 +62,29 @@ export class Panel {
   }
 
   /**
-   * Tells what became of an alarm, and why.
-   * @param alarm of any of the protocols; left out: nothing is told
-   * @param before what became of it with other settings; left out: there were none
+   * Shows the outcome of an alarm and its explanation.
+   * @param alarm from any protocol's run; `undefined` clears the text
+   * @param before its outcome under earlier settings, if any
    */
   explain(alarm: Alarm | undefined, before: string | undefined): void {
     this.#became.tell(this.#site, this.#recording, alarm, before);
-    // Another protocol's alarm is the same one, but not what became of it.
+    // The alarm may come from another protocol's run, with another outcome.
     const own = alarm && (this.#recording.alarms.like(alarm) ?? { ...alarm, heardUs: Infinity, missedUs: Infinity });
     this.#story.tell(this.#recording, own);
     this.#missed.tell(this.#recording.alarms, alarm);
   }
 
-  /** @param largest among all panels */
+  /** @param largest the maxima over all panels */
   tell(atUs: number, counts: Counts, largest: Counts): void {
     say(this.#note, noteOn(this.#recording.snapshots.at(atUs)));
     this.#counters.show(counts, largest);
   }
 }
 
-/** Says below a map what became of the alarm that is looked at, and what with the settings before. */
+/** The line below a map with the focused alarm's current and previous outcome. */
 class Became {
   readonly element = make("p", { class: "film-became", hidden: "" });
 
-  /** @param alarm of any of the protocols; left out: nothing is said */
   tell(site: SiteShown, recording: Recording, alarm: Alarm | undefined, before: string | undefined): void {
     this.element.hidden = alarm === undefined;
     if (alarm === undefined) return;
@@ -101,7 +98,7 @@ class Became {
   }
 }
 
-/** Leads the film to the alarms that a protocol missed, one after the other. */
+/** Button that cycles through a protocol's missed alarms. */
 class MissedAlarms {
   readonly element = make("button", { type: "button", class: "film-missed", hidden: "" });
   #next: Alarm | undefined;
@@ -110,7 +107,7 @@ class MissedAlarms {
     this.element.addEventListener("click", () => show(this.#next!));
   }
 
-  /** Brings the button up to date with what is simulated. @param shown the alarm that is looked at */
+  /** @param shown the focused alarm */
   tell(alarms: Alarms, shown: Alarm | undefined): void {
     const missed = alarms.list.filter(({ missedUs }) => missedUs < Infinity);
     const now = shown === undefined ? -1 : missed.indexOf(alarms.like(shown)!);
@@ -124,7 +121,7 @@ class MissedAlarms {
   }
 }
 
-/** Explains below a map what only some protocols and some batteries show. */
+/** Explains phase colours and battery arcs, if present. */
 function noteOn(snapshot: Snapshot | undefined): string {
   const notes = [
     snapshot?.phase === undefined ? "" : "Nodes of one colour wake at the same phase.",

@@ -1,27 +1,27 @@
-/** Where nodes lie in a picture. */
+/** Node positions on the canvas, in px. */
 import type { ShownNode } from "../messages.ts";
 
 export interface Places {
   readonly x: Float32Array;
   readonly y: Float32Array;
-  /** Of an ordinary node, px. */
+  /** Radius of an ordinary node. */
   readonly radius: number;
-  /** Of the picture, px. */
+  /** Canvas width. */
   readonly width: number;
-  /** 0 where all nodes stand in one place. */
+  /** 0 if all nodes are at one point. */
   readonly pxPerMetre: number;
 }
 
-/** A picture is neither flatter nor taller than this share of its width. Own choice. */
+/** Height over width. Our choice. */
 const FLATTEST = 0.3;
 const TALLEST = 0.7;
 const LARGEST_PX = 7;
 const SMALLEST_PX = 1.4;
-/** How much of the room between neighbours a node takes. Own choice. */
+/** Our choice. */
 const OF_ROOM = 0.16;
-/** Room around the outermost nodes, px: for what is written beside them. */
+/** Room for labels around the outermost nodes. */
 const MARGIN_PX = 24;
-/** How near a pointer must come to a node, px: a finger is wide. */
+/** Large enough for a finger. */
 const REACH_PX = 22;
 
 interface Box {
@@ -42,7 +42,7 @@ function boxOf(nodes: readonly ShownNode[]): Box {
   return { left, bottom, width: right - left, height: top - bottom };
 }
 
-/** The height of a picture of so many px in width. */
+/** Returns the canvas height for a given width. */
 export function heightFor(nodes: readonly ShownNode[], widthPx: number): number {
   const { width, height } = boxOf(nodes);
   const share = width > 0 ? height / width : 1;
@@ -50,7 +50,7 @@ export function heightFor(nodes: readonly ShownNode[], widthPx: number): number 
   return Math.round(2 * MARGIN_PX + roomPx * Math.min(TALLEST, Math.max(FLATTEST, share)));
 }
 
-/** Fits nodes into a picture, one scale for both directions: y grows upwards there, as on maps with the north above. */
+/** Fits the nodes into a canvas with one scale for both axes, north up. */
 export function placesIn(nodes: readonly ShownNode[], widthPx: number, heightPx: number): Places {
   const box = boxOf(nodes);
   const [roomX, roomY] = [widthPx - 2 * MARGIN_PX, heightPx - 2 * MARGIN_PX];
@@ -74,7 +74,7 @@ export function placesIn(nodes: readonly ShownNode[], widthPx: number, heightPx:
   };
 }
 
-/** The node at a point; `undefined` where there is none near. */
+/** Returns the node nearest to a point, if any is within reach. */
 export function nodeAt({ x, y }: Places, atX: number, atY: number): number | undefined {
   let nearest: number | undefined;
   let least = REACH_PX * REACH_PX;

@@ -1,4 +1,4 @@
-/** Where a film stands, and how fast it plays. */
+/** Playback position and speed of an animation. */
 import type { SiteShown } from "../messages.ts";
 
 const US_PER_MS = 1000;
@@ -7,11 +7,11 @@ const WHOLE_RUN_MS = 20_000;
 
 export interface Speed {
   readonly label: string;
-  /** How much faster than the clock; of a run of this duration. */
+  /** Simulated time per real time, for a run of this duration. */
   readonly factor: (durationUs: number) => number;
 }
 
-/** From slow motion, which shows hop after hop, to the whole run in 20 s. */
+/** From slow motion, which shows single hops, to the whole run in 20 s. */
 export const SPEEDS: readonly Speed[] = [
   { label: "slow motion", factor: () => 0.02 },
   { label: "real time", factor: () => 1 },
@@ -24,22 +24,22 @@ export const SLOW = 0;
 const REAL_TIME = 1;
 const USUAL = [2, 3, 4] as const;
 
-/** For how long a message is seen, ms of the viewer's time. Own choice: shorter flickers, longer blurs. */
+/** Real time for which a message is visible. Our choice: shorter flickers, longer blurs. */
 const GLOW_MS = 500;
-/** Nobody watches a film for longer, s. Own choice. */
+/** Our choice. */
 const LONGEST_S = 1200;
-/** A language model writes in real time in runs no longer than this, µs. Own choice. */
+/** Language model runs up to this length play in real time. Our choice. */
 const READ_US = 120e6;
-/** How long before an alarm a film begins, ms of the viewer's time. Own choice: time to see where. */
+/** Real time played before an alarm. Our choice: enough to find it on the map. */
 const RUN_UP_MS = 1500;
-/** Having met the end of what is simulated, a film waits until so much more is there, ms of the viewer's time: it would stutter. Own choice. */
+/** Real time to buffer after catching up with the simulation, to avoid stutter. Our choice. */
 const AHEAD_MS = 1000;
-/** For how long an alarm's messages are seen in real time, µs. Own choice: most have arrived, or are given up. */
+/** How long an alarm is played in real time. Our choice: by then most messages have arrived or been dropped. */
 const CLOSE_US = 5e6;
 
-/** The speed at which a node's readings follow each other in a second or so, and no film takes hours. */
+/** Chooses a speed with about one reading per node and second, and a bounded playing time. */
 export function usualSpeed({ samplePeriodUs = 0, durationUs, writes }: SiteShown): number {
-  // Somebody who waits for an answer reads it as it comes.
+  // Tokens appear at the pace that a user would see.
   if (writes && durationUs <= READ_US) return REAL_TIME;
   const wanted = Math.max(samplePeriodUs, durationUs / LONGEST_S) / US_PER_S;
   const away = (speed: number) => Math.abs(Math.log(SPEEDS[speed]!.factor(durationUs) / wanted));
@@ -52,13 +52,13 @@ export class Playhead {
   readonly #durationUs: number;
   readonly #usual: number;
   #speed: number;
-  /** Where real time ends by itself. */
+  /** End of the real-time close-up. */
   #closeUntilUs = Infinity;
   #speedAfter: number;
-  /** For the simulation; so it does at first. */
+  /** Whether it is buffering. */
   #isWaiting = true;
 
-  /** @param usual the speed at which it plays, unless somebody chooses another */
+  /** @param usual index of the default speed */
   constructor(durationUs: number, usual: number) {
     this.#durationUs = durationUs;
     this.#usual = usual;
@@ -79,17 +79,20 @@ export class Playhead {
     return SPEEDS[this.speed]!.factor(this.#durationUs);
   }
 
-  /** For how long of the run's time a message is seen. */
+  /** Simulated time for which a message is visible. */
   get glowUs(): number {
     return GLOW_MS * US_PER_MS * this.factor;
   }
 
-  /** Goes to a bit before an instant. */
+  /** Seeks to shortly before an instant. */
   approach(atUs: number): void {
     this.atUs = Math.max(0, atUs - RUN_UP_MS * US_PER_MS * this.factor);
   }
 
-  /** The same in real time, in which messages are seen one by one. @param after the speed at which it then plays on */
+  /**
+   * Seeks to shortly before an instant and plays it in real time.
+   * @param after the speed afterwards
+   */
   approachClosely(atUs: number, after = this.#usual): void {
     this.speed = REAL_TIME;
     this.#speedAfter = after;
@@ -97,7 +100,10 @@ export class Playhead {
     this.approach(atUs);
   }
 
-  /** Plays on, no further than what is simulated. @returns whether it moved */
+  /**
+   * Advances, but not beyond the simulated time.
+   * @returns whether it moved
+   */
   advance(elapsedMs: number, simulatedUs: number): boolean {
     if (!this.isPlaying) return false;
     const beforeUs = this.atUs;

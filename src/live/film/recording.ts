@@ -1,28 +1,28 @@
-/** What a film keeps of one protocol's run, put together from the engine's reels. */
+/** The recording of one protocol's run, assembled from the engine's trace chunks. */
 import { EVENT, EVENTS, FRAME, OUTCOME, OUTCOMES, type Reel } from "../messages.ts";
 import { Alarms } from "./alarms.ts";
 import { Snapshots } from "./snapshots.ts";
 import { Table } from "./table.ts";
 
-/** Transmissions, and events, that a film keeps: some 50 MB for a protocol. Own choice. */
+/** Per table; about 50 MB per protocol. Our choice. */
 export const ROWS_MAX = 1_000_000;
-/** Alarms that it keeps. Own choice. */
+/** Our choice. */
 const ALARMS_MAX = 20_000;
 
 type What = (typeof EVENTS)[number];
 
-/** Of a frame whose end the reels have not told. */
+/** A frame whose outcome has not been reported. */
 export const UNKNOWN = 255;
 export const RECEIVED = OUTCOMES.indexOf("received");
 const COLLISION = OUTCOMES.indexOf("collision");
 const TO_ALL = -1;
 const NO_ROW = -1;
 /**
- * A frame that answers another so soon is its acknowledgement: IEEE 802.15.4-2020, 6.7.2, lets nothing else on the air before, and turns
- * radios round in 192 µs. It is no message, and not shown.
+ * A reply this soon is an ACK and is not shown: IEEE 802.15.4-2020, 6.7.2, allows nothing else before it, and the turnaround time is 192
+ * µs.
  */
 const ACKNOWLEDGED_US = 200;
-/** How many transmissions of one node may be under way at once: over links, some. Own choice. */
+/** Per node; abstract links allow several at once. Our choice. */
 const UNDER_WAY = 8;
 
 export const numberOf = (what: What) => EVENTS.indexOf(what);
@@ -33,31 +33,30 @@ export interface Stretch {
 }
 
 export class Recording {
-  /** Until when the run is simulated. */
+  /** End of the simulated time. */
   untilUs = 0;
   readonly alarms = new Alarms();
   readonly snapshots: Snapshots;
-  /** Why alarms were heard or missed, by node and begin. */
+  /** Alarm explanations by node and onset. */
   readonly #stories = new Map<string, readonly string[]>();
-  /** Messages on the air; `became` is a place in OUTCOMES for the addressee, of a broadcast for whom it reached best. */
+  /** Transmissions. `became` indexes {@link OUTCOMES}: the outcome at the addressee, or the best one for a broadcast. */
   readonly frames = new Table({
     atUs: new Float64Array(),
     from: new Int32Array(),
     to: new Int32Array(),
     origin: new Int32Array(),
     became: new Uint8Array(),
-    /** The sender's transmission before. */
+    /** Row of the sender's previous transmission. */
     previous: new Int32Array(),
   });
-  /** Where a frame was lost, and how. */
   readonly losses = new Table({
     atUs: new Float64Array(),
     node: new Int32Array(),
     what: new Uint8Array(),
-    /** −1: one of several copies of a broadcast. */
+    /** −1 for a broadcast. */
     to: new Int32Array(),
   });
-  /** What nodes measured, published and learnt. */
+  /** Samples, publications and deliveries. */
   readonly events = new Table({
     atUs: new Float64Array(),
     node: new Int32Array(),
@@ -65,25 +64,25 @@ export class Recording {
     value: new Float32Array(),
     origin: new Int32Array(),
   });
-  /** When language models wrote their tokens, µs, ascending. */
+  /** Times of generated tokens, ascending. */
   readonly #tokensUs: number[] = [];
-  /** Whether messages with readings, and others, are kept; and whether nodes were seen that are cut off. */
+  /** Which kinds of marks have occurred, for the legend. */
   readonly has = { readings: false, others: false, cutOff: false };
-  /** Whether the reels say whose reading a message carries. */
+  /** Whether the trace identifies the origins of frames. */
   #knowsOrigins = false;
   readonly #keepFromUs: number;
   readonly #rowsMax: number;
   #endUs = Infinity;
-  /** Transmissions since the run's begin, and those before the stretch that is kept. */
+  /** Transmissions in total, and before the recorded window. */
   #sent = 0;
   #sentBefore = 0;
   readonly #lastFrame: Int32Array;
-  /** When each node's last frame ended, to whom it went, and when its last acknowledgement ended. */
+  /** Per node: end and destination of its last frame, and end of its last ACK. */
   readonly #lastEndUs: Float64Array;
   readonly #lastTo: Int32Array;
   readonly #acknowledgedUs: Float64Array;
 
-  /** @param keepFromUs what happened before is counted, and not kept */
+  /** @param keepFromUs earlier traffic is counted but not recorded */
   constructor(nodes: number, durationUs: number, keepFromUs = 0, rowsMax = ROWS_MAX) {
     this.snapshots = new Snapshots(durationUs);
     this.#keepFromUs = keepFromUs;
@@ -94,22 +93,21 @@ export class Recording {
     this.#acknowledgedUs = new Float64Array(nodes).fill(Number.NEGATIVE_INFINITY);
   }
 
-  /** The stretch whose messages are kept. */
+  /** The interval whose messages are recorded. */
   get stretch(): Stretch {
     return { fromUs: this.#keepFromUs, untilUs: Math.min(this.untilUs, this.#endUs) };
   }
 
-  /** Whether messages of an instant are kept, or will be once it is simulated. */
+  /** Whether an instant is recorded, or will be once it is simulated. */
   keeps(atUs: number): boolean {
     return atUs >= this.#keepFromUs && atUs < this.#endUs;
   }
 
-  /** Whether nothing more fits in. */
   get isFull(): boolean {
     return this.#endUs < Infinity;
   }
 
-  /** Adds a reel, the next in the order of time. */
+  /** Appends the next chunk. */
   add(reel: Reel): void {
     const isKept = !this.isFull && reel.untilUs > this.#keepFromUs;
     this.#addFrames(reel, isKept);
@@ -122,30 +120,30 @@ export class Recording {
     if (isKept && (rows >= this.#rowsMax || this.alarms.list.length >= ALARMS_MAX)) this.#endUs = reel.untilUs;
   }
 
-  /** Why an alarm was heard or missed; `undefined`: that is not known, or not yet. */
+  /** Why an alarm was detected or missed, if known yet. */
   storyOf({ node, beginUs }: { readonly node: number; readonly beginUs: number }): readonly string[] | undefined {
     return this.#stories.get(`${node} ${beginUs}`);
   }
 
-  /** Transmissions since the run's begin until an instant. */
+  /** Cumulative number of transmissions at an instant. */
   sentAt(atUs: number): number {
     const { fromUs, untilUs } = this.stretch;
     if (atUs >= fromUs && atUs <= untilUs) return this.#sentBefore + this.frames.before(atUs);
     return Math.round(this.snapshots.between(atUs, "sent") ?? 0);
   }
 
-  /** Tokens written since the run's begin until an instant. */
+  /** Cumulative number of tokens at an instant. */
   writtenAt(atUs: number): number {
     const after = this.#tokensUs.findIndex((tokenUs) => tokenUs > atUs);
     return after < 0 ? this.#tokensUs.length : after;
   }
 
-  /** Whether a message carries a reading; where that is not known, each may. */
+  /** Whether a frame carries a reading; true for all if origins are unknown. */
   hasReading(frame: number): boolean {
     return !this.#knowsOrigins || this.frames.columns.origin[frame]! >= 0;
   }
 
-  /** When the next reading is sent, or the next alarm begins, after an instant; Infinity where nothing is known. */
+  /** Time of the next reading sent or alarm onset; Infinity if none is recorded. */
   nextAfter(atUs: number): number {
     let message = this.frames.before(atUs + 1);
     while (message < this.frames.length && !this.hasReading(message)) message++;
@@ -201,7 +199,7 @@ export class Recording {
     const receiver = outcomes[at + 1]!;
     const from = outcomes[at + 2]!;
     const what = outcomes[at + 3]!;
-    // An acknowledgement ends with its outcome.
+    // Skip the outcome of an ACK, which coincides with its end.
     if (Math.abs(atUs - this.#acknowledgedUs[from]!) <= 1) return;
     let isCopy = false;
     if (receiver !== from) {
@@ -211,7 +209,7 @@ export class Recording {
       const isForAll = to[row] === TO_ALL;
       isCopy = isForAll;
       if (!isForAll || became[row] !== RECEIVED) became[row] = what;
-      // Nodes that slept through a broadcast, or were out of its reach, have lost nothing that was meant for them.
+      // A broadcast counts as lost only in a collision, not at sleeping or distant nodes.
       if (what === RECEIVED || (isForAll && what !== COLLISION)) return;
     }
     const loss = this.losses.add();
@@ -223,8 +221,8 @@ export class Recording {
   }
 
   /**
-   * The transmission whose end a receiver meets, if it was meant for it. Over a radio that is the sender's last. Over links others may
-   * be under way, and have no outcome yet.
+   * Finds the transmission that an outcome belongs to. On a radio it is the sender's last; on abstract links, earlier ones may still be in
+   * flight.
    */
   #frameFor(from: number, receiver: number, atUs: number): number {
     const { columns } = this.frames;

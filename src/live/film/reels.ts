@@ -1,26 +1,26 @@
-/** Brings the reels of a protocol from the engine into a recording, and tells how far that is. */
+/** Streams a protocol's trace from the engine into a recording, with estimates of the remaining time. */
 import type { Asked, Engine } from "../messages.ts";
 import type { Recording } from "./recording.ts";
 
 export interface Filming {
   readonly recording: Recording;
-  /** How long until an instant is simulated, ms; `undefined` where that is not known yet. */
+  /** Estimated time until an instant is simulated; `undefined` if not yet known. */
   readonly msUntil: (atUs: number) => number | undefined;
-  /** How long a simulation from the beginning until an instant takes, ms; NaN where that is not known yet. */
+  /** Estimated time to simulate from the start to an instant; NaN if not yet known. */
   readonly msAgain: (atUs: number) => number;
-  /** What is wrong, where the engine refused. */
+  /** The engine's errors, if it rejected the request. */
   readonly problems: () => readonly string[];
   readonly stop: () => void;
 }
 
-/** By how many of the last reels the rest is reckoned: the first take longer. Own choice. */
+/** Recent chunks used for the estimate, since the first are slower. Our choice. */
 const RECENT = 8;
 
 export function film(engine: Engine, asked: Asked, protocol: string, recording: Recording): Filming {
   let problems: readonly string[] = [];
   let beganMs: number | undefined;
   let tookMs = Number.NaN;
-  /** When each of the last reels came, and until when it reaches. */
+  /** Arrival time and simulated end of the recent chunks. */
   const recent: (readonly [ms: number, untilUs: number])[] = [];
   const stop = engine.ask({ kind: "film", asked, protocol }, (answer) => {
     const nowMs = performance.now();

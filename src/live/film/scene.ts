@@ -1,34 +1,34 @@
-/** What of a recording is to be seen at an instant. Pure; arrays are used again, since there is a scene for each picture. */
+/** Collects the marks of a recording that are visible at an instant. Arrays are reused, since this runs for every animation frame. */
 import type { Alarm } from "./alarms.ts";
 import { numberOf, type Recording } from "./recording.ts";
 
-/** Marks of one kind in a picture: more are a blur, and take too long. Own choice. */
+/** Per kind; more are slow and unreadable. Our choice. */
 const MARKS_MAX = 3000;
-/** Rows that are looked through for them, the newest first. Own choice: a millisecond. */
+/** Newest first. Our choice: about a millisecond of work. */
 const ROWS_MAX = 100_000;
 const TO_ALL = -1;
 const DELIVERED = numberOf("delivered");
 
-/** Marks as columns: `count` of each array are valid. */
+/** Marks in columns; the first `count` entries are valid. */
 export interface Marks {
   count: number;
   readonly node: Int32Array;
-  /** The other end; −1: all around. */
+  /** Destination; −1 for a broadcast. */
   readonly to: Int32Array;
-  /** 0: now, 1: the last moment that it is seen. */
+  /** From 0 (now) to 1 (about to disappear). */
   readonly age: Float32Array;
 }
 
 export interface Scene {
-  /** Readings on their way, the newest between each two nodes. */
+  /** Frames that carry readings, the newest per node pair. */
   readonly readings: Marks;
-  /** What else is on the air: questions whether there is news, answers, beacons. */
+  /** Other traffic: polls, replies, beacons. */
   readonly others: Marks;
-  /** Where messages were lost; `to` is −1 where it was one of several copies. */
+  /** Lost frames, at the node that lost them. */
   readonly losses: Marks;
-  /** Who learnt of somebody else's reading. */
+  /** Nodes that received another node's reading. */
   readonly learnt: Marks;
-  /** Alarms that last. */
+  /** Active alarms. */
   readonly alarms: Alarm[];
 }
 
@@ -39,11 +39,11 @@ const noMarks = (): Marks => ({
   age: new Float32Array(MARKS_MAX),
 });
 
-/** Looks at a recording. */
+/** Extracts the visible marks from a recording. */
 export class Viewer {
   readonly #scene: Scene = { readings: noMarks(), others: noMarks(), losses: noMarks(), learnt: noMarks(), alarms: [] };
   readonly #recording: Recording;
-  /** For each node, the last addressee found and in which look. */
+  /** Per node: the last destination seen, and in which pass. */
   readonly #seenTo: Int32Array;
   readonly #seenIn: Int32Array;
   #look = 0;
@@ -55,8 +55,8 @@ export class Viewer {
   }
 
   /**
-   * The scene at an instant; the next call uses its arrays again.
-   * @param glowUs for how long a message is seen
+   * Returns the marks at an instant, valid until the next call.
+   * @param glowUs how long a message stays visible
    */
   at(atUs: number, glowUs: number): Scene {
     const { frames, losses, events, alarms } = this.#recording;
@@ -85,7 +85,7 @@ export class Viewer {
     return scene;
   }
 
-  /** Whether this is the first mark of a node, with this other end, in this look. */
+  /** Filters repeats of a node and destination within one pass. */
   #isNew(node: number, to: number): boolean {
     if (this.#seenIn[node] === this.#look && this.#seenTo[node] === to) return false;
     this.#seenIn[node] = this.#look;
@@ -93,7 +93,7 @@ export class Viewer {
     return true;
   }
 
-  /** @param nodeOf the node at which a row is marked; `false`: it is not */
+  /** @param nodeOf the node at which to mark a row, or `false` to skip it */
   #collect(
     marks: Marks,
     table: { readonly columns: { readonly atUs: Float64Array }; before(atUs: number): number },

@@ -1,4 +1,4 @@
-/** Says what a film shows, for those who read or hear it. */
+/** Captions of the animation, also read by screen readers. */
 import type { SiteShown } from "../messages.ts";
 import type { Alarm } from "./alarms.ts";
 import { cutOffAt, cutOffWords } from "./cut-off.ts";
@@ -6,17 +6,15 @@ import { brokenAt, strikesAt } from "./fault-words.ts";
 import type { Recording } from "./recording.ts";
 import { clock, count, lasting } from "./words.ts";
 
-/** A protocol that is shown. */
 export interface Shown {
   readonly protocol: string;
-  /** Its name for people. */
   readonly label: string;
   readonly recording: Recording;
 }
 
 /**
- * The state of things: "12:03: node-7 is in alarm. MQTT: heard after 0.2 s. Resonance: not heard yet." What is broken comes first.
- * @param lingerUs how long an alarm stays in the text after its end
+ * Describes active faults, then the current alarm: "12:03: node-7 is in alarm. MQTT: heard after 0.2 s. Resonance: not heard yet."
+ * @param lingerUs how long an alarm stays in the caption after it ends
  */
 export function sentenceAt(site: SiteShown, shown: readonly Shown[], atUs: number, lingerUs: number): string {
   // One protocol may be simulated further than the other.
@@ -36,7 +34,7 @@ export function sentenceAt(site: SiteShown, shown: readonly Shown[], atUs: numbe
   return broken === "" ? said : `${broken} ${said}`;
 }
 
-/** What is broken, and who is cut off by it: with each protocol, where that is not the same. */
+/** Active faults and the nodes they cut off, per protocol if that differs. */
 function brokenWords(site: SiteShown, shown: readonly Shown[], atUs: number): string {
   const cutOff = shown.map(({ recording }) => cutOffWords(site, cutOffAt(site, recording, atUs)));
   const isSame = cutOff.every((words) => words === cutOff[0]);
@@ -53,7 +51,7 @@ function quiet({ writes }: SiteShown, shown: readonly Shown[], atUs: number): st
   return `${clock(atUs)}: no alarm. Frames sent: ${sent.join(", ")}.`;
 }
 
-/** What had become of an alarm by an instant: "missed", "heard after 3 s"; `undefined`: that was not decided. */
+/** Formats an alarm's outcome as of an instant: "missed", "heard after 3 s"; `undefined` if undecided. */
 export function becameOf(alarm: Alarm | undefined, atUs: number): string | undefined {
   if (alarm === undefined) return undefined;
   if (alarm.heardUs <= atUs) return `heard after ${lasting(alarm.heardUs - alarm.beginUs)}`;
@@ -65,8 +63,8 @@ function heardOf(alarm: Alarm | undefined, atUs: number): string {
 }
 
 /**
- * An alarm that somebody looks at, with its end, wherever the film stands: "12:03: an alarm of node-7. MQTT: missed."
- * @param before what became of it with other settings, by protocol; it is said where that differs
+ * Describes the focused alarm's final outcome: "12:03: an alarm of node-7. MQTT: missed."
+ * @param before outcomes under earlier settings by protocol, mentioned if different
  */
 export function sentenceOf(
   site: SiteShown,

@@ -1,23 +1,23 @@
-/** What nodes were like at the ends of reels: batteries, energy, phases, and how much had been sent. */
+/** Node state at the end of each trace chunk: charge, energy, phase and transmission count. */
 import { ENERGY, type Reel } from "../messages.ts";
 
-/** More of them than this show no more. Own choice: as many as the engine cuts a run into. */
+/** Our choice: the number of chunks that the engine cuts a run into. */
 const SNAPSHOTS_MAX = 200;
 
-/** Over so many of them it is told who computes: numbers that change faster cannot be read. Own choice. */
+/** Snapshots over which processor load is averaged, to keep it readable. Our choice. */
 const SHORTLY = 5;
 
 export interface Snapshot {
   readonly atUs: number;
-  /** Transmissions since the run's begin. */
+  /** Cumulative transmissions. */
   readonly sent: number;
-  /** Of each node, 0 … 1; NaN: it has no battery. */
+  /** Per node, 0 … 1; NaN without a battery. */
   readonly charge: Float32Array;
   readonly phase: Float32Array | undefined;
-  /** A row a node, as in reels. */
+  /** One row per node, as in the trace. */
   readonly energyJ: Float32Array | undefined;
   readonly computedUs: Float64Array | undefined;
-  /** Drawn by all batteries, J; `undefined`: not known. */
+  /** Total drawn from all batteries, if known. */
   readonly batteriesJ: number | undefined;
 }
 
@@ -41,22 +41,21 @@ export class Snapshots {
       batteriesJ: energyJ && drawnByBatteries(energyJ, charge),
     };
     const before = this.#list.at(-2);
-    // The last one gives way to its follower where they lie close together.
+    // Replace the last snapshot if it is too close to its predecessor.
     if (before !== undefined && this.#list.at(-1)!.atUs - before.atUs < this.#leastApartUs * 0.999) this.#list.pop();
     this.#list.push(snapshot);
   }
 
-  /** From shortly after the begin. */
   get first(): Snapshot | undefined {
     return this.#list[0];
   }
 
-  /** The last one until an instant; `undefined` before the first. */
+  /** Returns the latest snapshot up to an instant, if any. */
   at(atUs: number): Snapshot | undefined {
     return this.#list[this.#after(atUs) - 1];
   }
 
-  /** A total at an instant, on a line between the snapshots around it; the run begins with nothing. */
+  /** Interpolates a total linearly, from zero at the start of the run. */
   between(atUs: number, total: "sent" | "batteriesJ"): number | undefined {
     const after = this.#after(atUs);
     const [from, to] = [this.#list[after - 1], this.#list[after]];
@@ -65,7 +64,7 @@ export class Snapshots {
     return had + ((to[total] ?? had) - had) * ((atUs - fromUs) / (to.atUs - fromUs));
   }
 
-  /** The share of the time shortly before an instant in which a node computed; 0 also where that is not known. */
+  /** Fraction of the recent past in which a node computed; 0 if unknown. */
   computing(node: number, atUs: number): number {
     const last = Math.min(this.#after(atUs), this.#list.length - 1);
     const [from, to] = [this.#list[last - SHORTLY], this.#list[last]];
@@ -73,7 +72,7 @@ export class Snapshots {
     return (to.computedUs[node]! - (from?.computedUs?.[node] ?? 0)) / (to.atUs - (from?.atUs ?? 0));
   }
 
-  /** The number of the first after an instant. */
+  /** Index of the first snapshot after an instant. */
   #after(atUs: number): number {
     const after = this.#list.findIndex((one) => one.atUs > atUs);
     return after < 0 ? this.#list.length : after;

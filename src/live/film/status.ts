@@ -1,4 +1,4 @@
-/** Says what the film shows, and how far the simulation behind it is. */
+/** Status lines of the animation: the caption and the simulation's progress. */
 import { make, say } from "../dom.ts";
 import type { Filming } from "./reels.ts";
 import { clock, lasting } from "./words.ts";
@@ -11,14 +11,13 @@ export class Progress {
   readonly #again = make("button", { type: "button", hidden: "" });
   readonly #durationUs: number;
 
-  /** @param again simulates once more, and keeps messages from where the film stands */
+  /** @param onRerun simulates again, recording from the playhead on */
   constructor(durationUs: number, again: () => void) {
     this.#durationUs = durationUs;
     this.element = make("p", { class: "film-progress" }, this.#text, " ", this.#again);
     this.#again.addEventListener("click", again);
   }
 
-  /** @param isSaid whether it is said elsewhere how far the simulation is */
   tell(filmings: readonly Filming[], atUs: number, isSaid: boolean): void {
     const problems = filmings.flatMap((one) => one.problems());
     const stretches = filmings.map(({ recording }) => recording.stretch);
@@ -44,23 +43,22 @@ function kept(fromUs: number, untilUs: number): string {
   return `Frames are kept from ${clock(fromUs)} to ${clock(untilUs)} only: a longer animation takes too much memory.`;
 }
 
-/** How long a simulation until an instant takes, by how long it took so far. */
+/** Extrapolated from the time taken so far. */
 function takes(filmings: readonly Filming[], atUs: number): string {
   const ms = Math.max(...filmings.map((one) => one.msAgain(atUs)));
   return Number.isFinite(ms) ? ` (simulates for ${lasting(ms * US_PER_MS)})` : "";
 }
 
-/** How often the sentence changes at most, ms: it is spoken. Own choice. */
+/** Throttled because screen readers announce it. Our choice. */
 const SENTENCES_MS = 1000;
-/** Says above the maps what is seen, or what is waited for and how long that takes. */
+/** The caption above the maps. */
 export class Headline {
   readonly #said = make("p", { class: "film-said", role: "status" });
-  /** Numbers that run are not spoken. */
+  /** Not a live region, since its numbers change constantly. */
   readonly #more = make("p", { class: "film-more" });
   readonly element = make("div", { class: "film-headline" }, this.#said, this.#more);
   #sentenceMs = 0;
 
-  /** The next sentence is said at once. */
   hurry(): void {
     this.#sentenceMs = 0;
   }
@@ -73,7 +71,7 @@ export class Headline {
   }
 }
 
-/** How long it takes until an instant is simulated: "Simulated until 12:03 of 2:00:00, the rest in 14 s." */
+/** Formats the wait for an instant: "Simulated until 12:03 of 2:00:00, the rest in 14 s." */
 export function waitFor(filmings: readonly Filming[], atUs: number): string {
   const untilUs = Math.min(...filmings.map(({ recording }) => recording.untilUs));
   const leftMs = Math.max(...filmings.map((one) => one.msUntil(atUs) ?? Infinity));

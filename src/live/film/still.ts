@@ -1,4 +1,4 @@
-/** Draws what does not move: neighbours, and nodes with their batteries. */
+/** Draws a map's static layer: links, nodes and battery gauges. */
 import type { ShownNode, SiteShown } from "../messages.ts";
 import { type Colours, phaseColour } from "./colours.ts";
 import type { Places } from "./places.ts";
@@ -6,19 +6,18 @@ import type { Snapshot } from "./snapshots.ts";
 
 const ROUND = 2 * Math.PI;
 const TOP = -Math.PI / 2;
-/** Of more links no line can be told from another. Own choice. */
+/** More links are unreadable. Our choice. */
 const LINKS_MAX = 4000;
-/** Nodes smaller than this have no room for a gauge, px. */
 const GAUGE_PX = 4;
-/** From here on a battery has a gauge, and from there on it is in the colour of alarms. Own choices. */
+/** A gauge appears below `FULL_CHARGE` and takes the alarm colour below `NEARLY_EMPTY`. Our choices. */
 export const FULL = 0.995;
 const NEARLY_EMPTY = 0.2;
-/** Smaller changes are not seen. */
+/** Smaller changes are invisible. */
 const GAUGE_STEPS = 32;
 
 export const GATEWAY_SCALE = 1.8;
 
-/** How a node's radio listens while there is nothing to send. */
+/** A node's idle radio mode. */
 export const listening = ({ listens = "always" }: ShownNode) => listens;
 
 export function drawStill(
@@ -36,7 +35,7 @@ export function drawStill(
   });
 }
 
-/** A number that differs where two snapshots are drawn differently. */
+/** Hashes the visible state of a snapshot, to skip redrawing. */
 export function looksOf(site: SiteShown, snapshot: Snapshot | undefined): number {
   let looks = 0;
   for (let i = 0; i < site.nodes.length; i++) {
@@ -55,9 +54,9 @@ interface Spot {
 }
 
 interface State {
-  /** Of the battery, 0 … 1; 1 on the mains. */
+  /** 0 … 1; 1 if mains-powered. */
   readonly charge: number;
-  /** NaN where there is none. */
+  /** NaN if the protocol has none. */
   readonly phase: number;
 }
 
@@ -88,7 +87,7 @@ function drawNode(
     context.fill();
   }
   if (charge > FULL || radius < GAUGE_PX) return;
-  // An arc as long as the charge that is left; a node without any is crossed out.
+  // An arc for the remaining charge; a slash for an empty battery.
   context.strokeStyle = charge < NEARLY_EMPTY ? colours.alarm : colours.heard;
   context.beginPath();
   if (charge > 0) context.arc(x, y, radius + 2, TOP, TOP + charge * ROUND);

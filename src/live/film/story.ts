@@ -1,4 +1,4 @@
-/** Tells below a map why its protocol missed an alarm, or how somebody heard of it. */
+/** Shows below a map why an alarm was missed, or how it was detected. */
 import { make } from "../dom.ts";
 import type { SiteShown } from "../messages.ts";
 import type { Alarm } from "./alarms.ts";
@@ -14,7 +14,7 @@ export class Story {
     this.#site = site;
   }
 
-  /** @param alarm left out: nothing is told */
+  /** @param alarm `undefined` hides the view */
   tell(recording: Recording, alarm: Alarm | undefined): void {
     this.element.hidden = alarm === undefined;
     if (alarm === undefined) return;
@@ -30,7 +30,7 @@ export class Story {
     this.element.replaceChildren(make("h4", {}, title), list);
   }
 
-  /** Of a stream that never got further, the engine does not say who was down. */
+  /** Adds the failed relay, which the engine does not name for a stalled stream. */
   #toldOf(recording: Recording, own: Alarm): readonly string[] | undefined {
     const story = recording.storyOf(own);
     if (story === undefined || own.missedUs === Infinity || story.some((one) => one.includes(" was down")))
@@ -39,7 +39,7 @@ export class Story {
     return down === undefined ? story : story.toSpliced(1, 0, down);
   }
 
-  /** The engine tells the story as soon as it is clear how it ends. */
+  /** Placeholder until the outcome is decided and the engine sends its explanation. */
   #untold({ untilUs }: Recording, { node, beginUs, endUs, missedUs, heardUs }: Alarm): readonly string[] {
     const begins = `Alarm of ${clock(beginUs)} at ${this.#site.nodes[node]!.name}.`;
     const isOver = Math.min(missedUs, heardUs) < Infinity;
@@ -48,10 +48,10 @@ export class Story {
   }
 }
 
-/** Longer ways are not followed. Own choice. */
+/** Our choice. */
 const HOPS_MAX = 16;
 
-/** "node-7, through which it speaks, was down from 12:00 to 12:20: a fault."; `undefined` where that is not so, or not known. */
+/** Names a failed relay on the alarm's route, if one is known: "node-7, through which it speaks, was down from 12:00 to 12:20: a fault." */
 export function downOnWay(site: SiteShown, recording: Recording, alarm: Alarm): string | undefined {
   const { beginUs, endUs, missedUs } = alarm;
   const untilUs = Math.min(endUs, missedUs, recording.untilUs);
@@ -74,7 +74,7 @@ export function downOnWay(site: SiteShown, recording: Recording, alarm: Alarm): 
   return undefined;
 }
 
-/** To whom a node last sent a reading; `undefined`: to nobody, or to all. */
+/** Destination of a node's latest reading; `undefined` if none or broadcast. */
 function addresseeOf(recording: Recording, node: number, untilUs: number): number | undefined {
   const { frames } = recording;
   const { from, to } = frames.columns;

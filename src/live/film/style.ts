@@ -1,4 +1,4 @@
-/** What a film looks like: the colours of the page where it has them. */
+/** CSS of the animation. Uses the page's colour variables if defined. */
 export const STYLE = `
 .film{--film-ground:var(--background,#fff);--film-ink:var(--ink,#1f2328);--film-soft:var(--soft-ink,#57606a);--film-faint:var(--grid,#e3e6ea);
 --film-message:var(--c0,#0072b2);--film-alarm:var(--c1,#d55e00);--film-heard:var(--c2,#009e73);color:var(--film-ink)}

@@ -1,33 +1,34 @@
-/** Rows in typed columns that grow: a million rows take a few dozen bytes each, and no objects. */
+/** A growable table of typed-array columns: a few dozen bytes per row and no objects. */
 
 type Column = Float64Array | Float32Array | Int32Array | Uint8Array;
 
-/** Columns by their names; `atUs` is when a row happened. */
 interface Columns {
   readonly atUs: Float64Array;
   readonly [name: string]: Column;
 }
 
-/** How many rows there is room for at first. */
 const FIRST_ROWS = 1024;
 
-/** Rows in the order of time. */
+/** Rows in time order. */
 export class Table<Shape extends Columns> {
   columns: Shape;
   length = 0;
 
-  /** @param empty a column of each kind, without rows */
+  /** @param empty an empty array for each column */
   constructor(empty: Shape) {
     this.columns = resized(empty, FIRST_ROWS);
   }
 
-  /** Makes room for a row, which the caller fills. @returns its number */
+  /**
+   * Appends a row for the caller to fill.
+   * @returns its index
+   */
   add(): number {
     if (this.length === this.columns.atUs.length) this.columns = resized(this.columns, this.length * 2);
     return this.length++;
   }
 
-  /** How many rows happened before an instant: the number of the first that did not. */
+  /** Number of rows before an instant, by binary search. */
   before(atUs: number): number {
     const times = this.columns.atUs;
     let low = 0;

@@ -1,31 +1,31 @@
-/** Times and numbers as a film says them. */
+/** Formats times and numbers for the animation. */
 import { clockBy } from "../../experiment/explain/times.ts";
 import type { LogTime } from "../messages.ts";
 
 export { lasting } from "../../experiment/explain/times.ts";
 
-/** By which all times of the page's film are told: there is one film at a time. */
+/** Global, since a page shows one animation at a time. */
 let told: LogTime | undefined;
 
-/** Times are told by this log from now on; left out: from the run's begin on. */
+/** Shows times by a log's clock or, if `undefined`, relative to the start of the run. */
 export function tellTimesBy(log: LogTime | undefined): void {
   told = log;
 }
 
-/** A time of the log that is played, or of the run: "12:03", "1:12:03", "3 d 01:12:03". */
+/** Formats a time: "12:03", "1:12:03", "3 d 01:12:03". */
 export function clock(atUs: number): string {
   return clockBy(told)(atUs);
 }
 
-/** Where a film stands: "12:03 / 2:00:00"; in a log, its time alone. */
+/** Formats the playhead: "12:03 / 2:00:00", or only the time for a log. */
 export function clockOf(atUs: number, durationUs: number): string {
   return told === undefined ? `${clock(atUs)} / ${clock(durationUs)}` : clock(atUs);
 }
 
-/** A whole number: "2,007". */
+/** Formats an integer: "2,007". */
 export const count = (value: number) => Math.round(value).toLocaleString("en");
 
-/** Energy with three digits: "1.24 J", "13.2 mJ". */
+/** Formats energy with three digits: "1.24 J", "13.2 mJ". */
 export function energy(joules: number): string {
   if (joules === 0) return "0 J";
   const [scale, unit] =
@@ -33,8 +33,8 @@ export function energy(joules: number): string {
   return `${Number((joules * scale).toPrecision(3)).toLocaleString("en")} ${unit}`;
 }
 
-/** A reading, with three digits behind the point at most. */
+/** Formats a reading with up to four significant digits. */
 export const reading = (value: number) => value.toLocaleString("en", { maximumSignificantDigits: 4 });
 
-/** A share of one: "98 %". */
+/** Formats a fraction: "98 %". */
 export const percent = (share: number) => `${Math.round(share * 100)} %`;

@@ -1,13 +1,13 @@
-/** A recommendation, as pages of advice show it, with what leads from it to the film of a missed alarm. */
+/** Renders a recommendation, with buttons that open the animation of a missed alarm. */
 import { button, make } from "../dom.ts";
 import type { AdviceShown, Scene } from "../messages.ts";
 
-/** The row of the table whose figures lead to films. */
+/** The table row whose cells get "Watch" buttons. */
 const MISSED = "alarms missed";
 
 export interface AdviceActions {
   readonly onScene: (scene: Scene) => void;
-  /** The network is to be watched, without an alarm in mind. */
+  /** Opens the animation without a particular alarm. */
   readonly onWatch: () => void;
 }
 
@@ -37,7 +37,7 @@ export function adviceView(found: Omit<AdviceShown, "asked">, actions: AdviceAct
   );
 }
 
-/** What a new user does best: sees an alarm that was missed, beside a protocol that did better if there is one. */
+/** Prefers a missed alarm that another protocol detected. */
 function nextStep(found: Omit<AdviceShown, "asked">, { onScene, onWatch }: AdviceActions): HTMLElement {
   const { table, scenes, silence } = found;
   const compares = scenes.findIndex((scene) => scene !== null && scene.protocols.length > 1);
@@ -51,7 +51,6 @@ function nextStep(found: Omit<AdviceShown, "asked">, { onScene, onWatch }: Advic
   return button(words, () => (scene ? onScene(scene) : onWatch()), { "aria-label": words, class: "log-go" });
 }
 
-/** What is looked for, what it is called, and what it means. */
 type Term = readonly [RegExp, name: string, meaning: string];
 
 const TERMS: readonly Term[] = [
@@ -78,7 +77,7 @@ const TERMS: readonly Term[] = [
   ],
 ];
 
-/** A folded list of those terms that a text has; empty where it has none. */
+/** A collapsed glossary of the terms in a text; empty if there are none. */
 function termsIn(text: string): readonly HTMLElement[] {
   const found = TERMS.filter(([pattern]) => pattern.test(text));
   if (found.length === 0) return [];
@@ -87,10 +86,14 @@ function termsIn(text: string): readonly HTMLElement[] {
   return [make("details", { class: "log-terms" }, words, make("dl", { class: "glossary" }, ...list))];
 }
 
-/** Rows of cells: the first row names the protocols, the first cell of the others says what they are about. */
+/** The first row has protocol names, the first column row labels. */
 export type Cells = readonly (readonly string[])[];
 
-/** @param more what follows a cell's text @param isNew whether a cell is to be marked, since it was another one before */
+/**
+ * Renders the table of protocols.
+ * @param more extra content after a cell's text
+ * @param isNew whether to highlight a cell as changed
+ */
 export function comparisonOf(
   [names = [], ...rows]: Cells,
   more: (row: string, column: number) => readonly (Node | string)[],
@@ -112,7 +115,7 @@ export function comparisonOf(
   );
 }
 
-/** The same with the columns in the order of an earlier table, so that nothing changes places while it is read. */
+/** Reorders columns to match an earlier table, so that they do not jump. */
 export function inOrderOf(cells: Cells, earlier: Cells | undefined): Cells {
   const [names = []] = cells;
   const before = earlier?.[0]?.slice(1) ?? [];
@@ -121,7 +124,7 @@ export function inOrderOf(cells: Cells, earlier: Cells | undefined): Cells {
   return cells.map((row) => [row[0]!, ...order.map((name) => row[names.indexOf(name, 1)]!)]);
 }
 
-/** The box in which a page gives its verdict. */
+/** Renders the box with the page's conclusion. */
 export function verdictOf(headline: string, below: HTMLElement): HTMLElement {
   return make(
     "section",

@@ -1,25 +1,24 @@
-/** Advice on its way: what is being done, what is known so far, and the answer. It can be ended early, and gone on with. */
+/** A running advice request in a page: status, interim results and final answer. It can be stopped early and resumed. */
 import { make } from "../dom.ts";
 import type { Advising, PageEngine } from "../engine/client.ts";
 import type { AdviceWanted, Answer, Asked, Scene } from "../messages.ts";
 import { adviceView, type Cells, comparisonOf, inOrderOf, verdictOf } from "./advice-view.ts";
 import { inFields } from "./log-fields.ts";
 
-/** What follows advice: a film, and further questions. */
+/** Callbacks for the animation and what-if panel that follow advice. */
 export interface Follow {
-  /** Other advice is on its way. */
+  /** Called when new advice starts. */
   readonly restart: () => void;
-  /** Hears the scenario that advice rests on. */
+  /** Receives the advice's scenario. */
   readonly advised: (asked: Asked) => void;
-  /** Shows that scenario at work, or a missed alarm. */
+  /** Opens the animation, optionally at a missed alarm. */
   readonly watch: (scene?: Scene) => void;
 }
 
 export interface AdviceOptions {
   readonly follow: Follow;
-  /** Hears what is wrong; nothing, once something else is asked. */
+  /** Shows errors; an empty list clears them. */
   readonly refuse: (problems: readonly string[]) => void;
-  /** Hears whether advice is on its way. */
   readonly onBusy: (isBusy: boolean) => void;
 }
 
@@ -32,7 +31,7 @@ export class AdviceCourse {
   readonly #engine: PageEngine;
   readonly #options: AdviceOptions;
   readonly #doing = make("span", { role: "status" });
-  /** It comes first in its line, and so has the same place whatever is being done. */
+  /** First in its line, so that it does not move when the status changes. */
   readonly #button = make("button", { type: "button" });
   readonly #course = make("p", { class: "log-course", hidden: "" }, this.#button, " ", this.#doing);
   readonly #found = make("ul", { "aria-label": "Found so far" });
@@ -68,7 +67,7 @@ export class AdviceCourse {
     this.#advising = advising;
   }
 
-  /** Ends it without an answer; one that is shown stays. */
+  /** Cancels the request; an answer already shown stays. */
   stop(): void {
     this.#advising?.stop();
     this.#advising = undefined;
@@ -116,7 +115,7 @@ export class AdviceCourse {
       this.#tell("ended", `${who} ended it before it was certain. What is done is kept.`, "Go on until it is certain");
   }
 
-  /** @param button what one can do about it; left out: nothing */
+  /** @param button label of the action, if there is one */
   #tell(state: "running" | "ended" | "final", words: string, button?: string): void {
     this.#course.dataset.state = state;
     this.#course.hidden = false;
@@ -127,7 +126,7 @@ export class AdviceCourse {
   }
 }
 
-/** What is known while protocols are still compared: figures only, since another protocol may be the best a second later. */
+/** Interim results: figures only, since the ranking may still change. */
 class InterimView {
   readonly element: HTMLElement;
   readonly #table = make("div");
@@ -143,7 +142,7 @@ class InterimView {
     this.element = make("div", {}, verdict, this.#table);
   }
 
-  /** Shows a table in the place of the last one; no column changes its place. */
+  /** Replaces the table, keeping the column order. */
   show(found: Cells): void {
     const earlier = this.#shown;
     const [names = [], ...rows] = inOrderOf(found, earlier);
@@ -151,7 +150,7 @@ class InterimView {
     if (JSON.stringify(cells) === JSON.stringify(earlier)) return;
     const was = cellsBy(earlier);
     const isNew = (row: string, name: string, cell: string) => (was.get(keyOf(row, name)) ?? cell) !== cell;
-    // What is below does not move up again where a table is lower than the one before it.
+    // Never shrink, so that the content below does not jump.
     this.#table.style.minHeight = `${this.#table.offsetHeight}px`;
     this.#table.replaceChildren(comparisonOf(cells, () => [], isNew));
     this.#shown = cells;

@@ -1,15 +1,15 @@
-/** Which of a page's examples a file is. */
+/** One of the example files embedded in a page. */
 import type { Answers } from "./fields.ts";
 import { unpacked } from "./unpacked.ts";
 
 export interface ShownExample {
-  /** As its button calls it. */
+  /** Its button's label. */
   readonly title: string;
-  /** What is known of its sensors, such as their alarm, by the names of fields. */
+  /** Preset form values, such as the alarm, by field name. */
   readonly known: Answers;
 }
 
-/** `undefined` for somebody's own file, also if that has an example's name. */
+/** Returns the example with this file's name and content, if any. */
 export async function exampleOf(file: {
   readonly name: string;
   readonly text: string;

@@ -1,20 +1,20 @@
-/** Fields of a form, each for an option of the command line. */
+/** A form field for a command-line option. */
 import { make } from "../dom.ts";
 
 export interface Field {
-  /** The option's, without dashes. */
+  /** The option's name without dashes. */
   readonly name: string;
   readonly label: string;
-  /** What one might type. */
+  /** Placeholder value. */
   readonly example?: string;
   readonly width?: string;
-  /** Why it is asked, a sentence; left out: that is plain. */
+  /** One-sentence help. */
   readonly about?: string;
-  /** Values and what they are called, where these are all there are. */
+  /** Labels by value, for a drop-down list. */
   readonly options?: { readonly [value: string]: string };
 }
 
-/** What was said, by the names of fields; what was not is left out. */
+/** Values by field name; empty fields are omitted. */
 export type Answers = { readonly [name: string]: string | undefined };
 
 export class FieldSet {
@@ -34,7 +34,7 @@ export class FieldSet {
     this.#inputs.get(name)!.value = value;
   }
 
-  /** Shows in an empty field what holds if nobody fills it in; "" shows nothing. */
+  /** Sets a field's placeholder. */
   hint(name: string, words: string): void {
     (this.#inputs.get(name) as HTMLInputElement).placeholder = words;
   }

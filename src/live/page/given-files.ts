@@ -1,11 +1,15 @@
-/** Files that people give to a page: where they drop them, and their text. */
+/** File input of a page: drop zone and text decoding. Files stay in the browser. */
 import { utf16Of } from "../../scenario/utf16.ts";
 import { make } from "../dom.ts";
 
-/** Gives the text of a file. @param part which table of several, where that is known @throws Error for people, where it has none */
+/**
+ * Reads a file's text.
+ * @param part one of several tables
+ * @throws Error with a message for the user
+ */
 export type ReadText = (file: GivenFile, part?: string) => Promise<string>;
 
-/** UTF-16 or UTF-8, a byte order mark left out, else ISO 8859-1. */
+/** Decodes UTF-16 or UTF-8 without its byte order mark, falling back to ISO 8859-1. */
 export async function textOf({ content }: Pick<GivenFile, "content">): Promise<string> {
   const bytes = new Uint8Array(await content.arrayBuffer());
   const wide = utf16Of(bytes);
@@ -17,10 +21,10 @@ export async function textOf({ content }: Pick<GivenFile, "content">): Promise<s
   }
 }
 
-/** So many characters at a time: a call takes no more arguments than this in any browser. */
+/** Within every browser's limit on the number of arguments. */
 const PIECE = 32_768;
 
-/** What browsers call latin1 is another encoding. */
+/** TextDecoder's "latin1" is really windows-1252. */
 function latin1(bytes: Uint8Array): string {
   const pieces: string[] = [];
   for (let from = 0; from < bytes.length; from += PIECE) {
@@ -29,18 +33,20 @@ function latin1(bytes: Uint8Array): string {
   return pieces.join("");
 }
 
-/** A file that somebody gave to the page. */
 export interface GivenFile {
   readonly name: string;
   readonly content: Blob;
 }
 
-/** Makes elements: what is put into them is text. */
+/** Converts a `FileList`. */
 export function givenIn(files: FileList | null | undefined): readonly GivenFile[] {
   return [...(files ?? [])].map((file) => ({ name: file.name, content: file }));
 }
 
-/** A file chooser that also takes what is dropped on it. @param onFiles is given one file at least */
+/**
+ * Creates a file chooser that also accepts drops.
+ * @param onFiles called with at least one file
+ */
 export function filePlace(label: string, onFiles: (files: readonly GivenFile[]) => void): HTMLElement {
   const input = make("input", { type: "file", multiple: "" });
   const place = make("label", { class: "log-place" }, make("span", {}, label), input);
@@ -51,7 +57,7 @@ export function filePlace(label: string, onFiles: (files: readonly GivenFile[]) 
   place.addEventListener("dragover", (event) => event.preventDefault());
   place.addEventListener("drop", (event) => {
     event.preventDefault();
-    event.stopPropagation(); // the page takes files, too
+    event.stopPropagation(); // the page has its own drop handler
     take(event.dataTransfer?.files);
   });
   return place;

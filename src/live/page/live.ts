@@ -1,4 +1,4 @@
-/** What a page of results does with the simulator once it is unpacked. */
+/** Entry point of the simulator in a report page, run once it is unpacked. */
 import type { PageScenario } from "../../../reports/page/simulator.ts";
 import { createEngine } from "../engine/client.ts";
 import type { Asked } from "../messages.ts";
@@ -10,7 +10,7 @@ import { unpacked } from "./unpacked.ts";
 const stage = new Stage(createEngine(unpacked("engine")));
 let own: Promise<Asked> | undefined;
 
-/** The page's scenario, once all files are there that it names. */
+/** Resolves once all the scenario's input files are available. */
 function ownScenario(place: HTMLElement): Promise<Asked> {
   own ??= readScenario(place);
   return own;

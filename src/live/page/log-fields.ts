@@ -1,7 +1,7 @@
-/** What people say of a log and its nodes in a page: a field for each option of the command line. */
+/** Form fields about an uploaded log and its deployment, one per command-line option. */
 import type { Field } from "./fields.ts";
 
-/** What only people know, by the names of the options of `resonance advise`. */
+/** Options of `resonance advise`. */
 export const NODES: readonly Field[] = [
   { name: "alarm", label: "Which readings are an alarm?", example: ">62 °C", width: "12rem" },
   { name: "nodes", label: "How many sensors?", example: "8", width: "11rem" },
@@ -19,7 +19,7 @@ export const MORE: readonly Field[] = [
   { name: "may-miss", label: "Share of alarms that may be missed", example: "1 %", width: "6rem" },
   { name: "time", label: "Time limit, if any", example: "3 min", width: "6rem" },
 ];
-/** What a log leaves open, by the names of the options of `resonance inspect`. */
+/** Options of `resonance inspect`. */
 export const WRITTEN: readonly Field[] = [
   { name: "unit", label: "Unit of the readings", example: "°C", width: "6rem" },
   { name: "timestamp", label: "Column of the time", width: "9rem" },
@@ -38,20 +38,20 @@ export const WRITTEN: readonly Field[] = [
 
 const FIELDS = new Map([...NODES, ...MORE, ...WRITTEN].map((field) => [field.name, field]));
 
-/** What notes on a log say where its columns may each be a node. */
+/** Occurs in a log's notes if each column may be a node. */
 export const EACH_A_NODE = "--value all";
 
-/** What an option's value is called in its field, where the command line has a name of its own. */
+/** Field values for command-line abbreviations. */
 const VALUES: { readonly [typed: string]: string } = { dmy: "day-month-year", mdy: "month-day-year" };
-/** An option, and what is to be typed after it: a word for all columns is a value, "changes" in "--timezone changes nothing" is none. */
+/** An option with its value, if any: "all" is a value, but "changes" in "--timezone changes nothing" is not. */
 const TYPED = /--([a-z]+(?:-[a-z]+)*)(?: ("[^"]+"|all|dmy|mdy|point|comma|[A-Z]+\b(?!\/)|[A-Z]\w+\/\w+))?/g;
 
-/** Sentences of the command line name its options: here these are fields, and nobody has a terminal. */
+/** Replaces command-line options in a message with the labels of their fields. */
 export function inFields(sentence: string): string {
   return sentence.replace(TYPED, (typed, name: string, value?: string) => {
     const field = FIELDS.get(name);
     if (field === undefined) return typed;
-    // A word such as COLUMN stands for what only its reader knows.
+    // A word such as COLUMN is a placeholder.
     if (value === undefined || /^[A-Z]+$/.test(value)) return `“${field.label}”`;
     const choice = field.options?.[VALUES[value] ?? value];
     return choice === undefined ? `“${value.replaceAll('"', "")}” in “${field.label}”` : `“${field.label} ${choice}”`;

@@ -1,4 +1,4 @@
-/** A log that somebody gave to the page: the few questions about its sensors, what suits them, and how the log was understood. */
+/** View of an uploaded log: a form about the deployment, the advice, and how the log was parsed. */
 import { make } from "../dom.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { Answer, GivenLog, LogShown } from "../messages.ts";
@@ -8,16 +8,16 @@ import { type Answers, FieldSet } from "./fields.ts";
 import { EACH_A_NODE, inFields, MORE, NODES, WRITTEN } from "./log-fields.ts";
 
 export interface LogOptions {
-  /** Where the log is one of the page's examples. */
+  /** Set if the log is one of the page's examples. */
   readonly example: ShownExample | undefined;
-  /** The engine's. */
+  /** The engine's script. */
   readonly script: string;
   readonly follow: Follow;
 }
 
 /**
- * Shows a log in a place.
- * @returns what ends it, and empties the place
+ * Mounts the view.
+ * @returns a function that unmounts it
  */
 export function mountLog(
   place: HTMLElement,
@@ -87,7 +87,7 @@ export function mountLog(
   };
 }
 
-/** What people say of the sensors: the few questions, the button, and folded what few need. Hidden until the log is understood. */
+/** The deployment form, hidden until the log has been parsed. */
 function formFor(known: Answers) {
   const [nodes, more] = [new FieldSet(NODES, known), new FieldSet(MORE, known)];
   const button = make("button", { type: "submit", class: "log-go" }, "What suits them?");
@@ -116,14 +116,13 @@ function saidIn(answers: Answers) {
   return { ...said, nodes: number(nodes), mains: number(mains), sockets: sockets as "yes" | "no" | undefined };
 }
 
-/** How a log was understood, folded: facts, notes, and fields that say how it is written. Open where the log cannot be read without them. */
+/** Collapsed details of how the log was parsed, with format fields. Opens if parsing needs them. */
 class ReadingView {
   readonly element: HTMLDetailsElement;
   readonly #words = make("summary");
   readonly #facts = make("pre", { tabindex: "0", "aria-label": "How the log is understood" });
   readonly #notes = make("ul");
 
-  /** @param written how the log is written */
   constructor(written: FieldSet) {
     const wrong = make("p", {}, "Is it read wrongly? Say how it is written:");
     const content = [this.#facts, this.#notes, wrong, written.element];
@@ -144,7 +143,7 @@ class ReadingView {
     this.element.hidden = false;
   }
 
-  /** A file that is no log needs no fields; one that leaves something open does. */
+  /** Shows the fields only if an error mentions one of them. */
   #askFor(problems: readonly string[]): void {
     this.#words.textContent = "Say how the log is written";
     this.#facts.hidden = true;

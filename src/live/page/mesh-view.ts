@@ -1,21 +1,20 @@
-/** A mesh that somebody gave to the page: what its owner asks, answered from the graph, and what the files leave open. */
+/** View of an uploaded mesh: answers from its graph, and fields for the gateway and positions. */
 import { make } from "../dom.ts";
 import type { Asked, Engine, GivenMesh, GivenText, MeshShown } from "../messages.ts";
 import { filePlace, type GivenFile } from "./given-files.ts";
 import { givenText } from "./packed-file.ts";
 
-/** What files of a mesh leave open, by the names of the options of `resonance advise`. */
+/** By option of `resonance advise`. */
 const FIELDS = { gateway: "Gateway", places: "Places" } as const;
 
-/** Sentences of the command line name its options; these may also name those of other programs. */
+/** Replaces only these two options, since messages also name those of other programs. */
 function inFields(sentence: string): string {
   return sentence.replace(/--(gateway|places)\b/g, (_, name: keyof typeof FIELDS) => `“${FIELDS[name]}”`);
 }
 
-/** What is in the files, or what is wrong with them. */
 export type FoundMesh = MeshShown | { readonly problems: readonly string[] };
 
-/** The mesh that files describe; `undefined` where they describe none. */
+/** Analyses files; `undefined` if they describe no mesh. */
 export function meshIn(engine: Engine, mesh: GivenMesh): Promise<FoundMesh | undefined> {
   return new Promise((resolve) => {
     engine.ask({ kind: "mesh", mesh }, (answer) => {
@@ -45,7 +44,7 @@ export class MeshView {
   #files: readonly GivenText[];
   #isEnded = false;
 
-  /** @param onAsked hears the scenario for the mesh; `undefined`: none can be simulated */
+  /** @param onAsked receives the mesh's scenario, or `undefined` if it cannot be simulated */
   constructor(engine: Engine, files: readonly GivenText[], onAsked: (asked: Asked | undefined) => void) {
     this.#engine = engine;
     this.#files = files;
@@ -57,7 +56,7 @@ export class MeshView {
     this.#gateway.addEventListener("change", () => void this.#ask());
   }
 
-  /** Ends it: what is still to be answered is not shown. */
+  /** Ignores responses that are still pending. */
   end(): void {
     this.#isEnded = true;
   }
@@ -93,7 +92,7 @@ export class MeshView {
     this.#onAsked(typeof asked === "string" ? undefined : asked);
   }
 
-  /** What was found out comes first, and is chosen. */
+  /** The inferred gateway comes first and is selected. */
   #offer(nodes: readonly string[], gateways: readonly string[]): void {
     const others = nodes.filter((name) => gateways.length > 1 || name !== gateways[0]);
     this.#gateway.append(

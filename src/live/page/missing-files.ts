@@ -1,4 +1,4 @@
-/** Asks for files that a scenario names and the page does not hold. */
+/** Asks the user for a scenario's input files that the page does not embed. */
 import { make } from "../dom.ts";
 import { filePlace, type GivenFile, type ReadText, textOf } from "./given-files.ts";
 
@@ -11,13 +11,16 @@ export class MissingFiles {
   readonly #said = make("p", { role: "status" });
   readonly #ready = Promise.withResolvers<Texts>();
 
-  /** @param names as the scenario has them, one at least */
+  /** @param names as written in the scenario; at least one */
   constructor(names: readonly string[], read: ReadText = textOf) {
     this.#names = names;
     this.#read = read;
   }
 
-  /** Asks in a place. @returns the files by the names that were asked for; they stay in the page */
+  /**
+   * Shows the prompt.
+   * @returns the files' contents by the requested names
+   */
   ask(place: HTMLElement): Promise<Texts> {
     const chooser = filePlace("Choose the file, or drop it here:", (files) => this.offer(files));
     place.replaceChildren(this.#said, chooser);
@@ -25,13 +28,16 @@ export class MissingFiles {
     return this.#ready.promise;
   }
 
-  /** Takes those files that are missing. @returns whether any was */
+  /**
+   * Accepts files that are missing.
+   * @returns whether any matched
+   */
   async offer(files: readonly GivenFile[]): Promise<boolean> {
     const before = this.#left.length;
     let trouble = "";
     for (const file of files) {
       const left = this.#left;
-      // A single file for a single gap is taken under any name.
+      // If one file is missing and one is offered, its name does not matter.
       const isOnly = files.length === 1 && left.length === 1;
       for (const name of isOnly ? left : left.filter((one) => one === file.name || one.startsWith(`${file.name}#`))) {
         try {
@@ -56,7 +62,7 @@ export class MissingFiles {
   }
 }
 
-/** Scenarios name a table of a packed file behind "#". */
+/** A table within a packed file is named after "#". */
 function partIn(wanted: string, file: GivenFile): string | undefined {
   const at = wanted.indexOf("#");
   return at < 0 || wanted === file.name ? undefined : wanted.slice(at + 1);

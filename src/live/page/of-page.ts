@@ -1,36 +1,34 @@
-/** What a page's scripts have for each other. */
+/** Interface between a page's small starter script and the unpacked simulator. */
 import type { PageScene } from "../../../reports/page/simulator.ts";
 import type { PageEngine } from "../engine/client.ts";
 import type { GivenFile } from "./given-files.ts";
 import type { Part } from "./parts.ts";
 
-/** What the starter of a page calls. Places are the callee's from then on. */
+/** Called by the starter. Elements passed in belong to the callee afterwards. */
 export interface Live {
-  /** For programs: `await resonance.run(yaml)` gives what `resonance run FILE --json` prints. */
+  /** For scripts: `await resonance.run(yaml)` returns the output of `resonance run FILE --json`. */
   readonly run: PageEngine["run"];
-  /** Offers the scenario that the page's address brings. */
+  /** Previews the scenario in the page's URL. */
   readonly offer: (place: HTMLElement) => void;
 }
 
-/** In pages of results. */
 export interface LiveOfResults extends Live {
-  /** Shows a part of the page's scenario. */
+  /** Opens the animation or the what-if panel. */
   readonly show: (part: Part, place: HTMLElement) => Promise<void>;
-  /** Shows an alarm that was missed in the page's scenario. */
+  /** Opens the animation at a missed alarm. */
   readonly watch: (scene: PageScene, place: HTMLElement) => Promise<void>;
 }
 
-/** In the simulator's own page. */
 export interface LiveOfOwn extends Live {
   /**
-   * Reads a log, a mesh, or a scenario with the files that it names.
-   * @param place for what it says @param partsPlace for the film and the questions
-   * @returns what became of the files, where that is not plain
+   * Opens a log, a mesh, or a scenario with its input files.
+   * @param place for the file's view
+   * @param partsPlace for the animation and what-if panel
+   * @returns a status message, or ""
    */
   readonly take: (files: readonly GivenFile[], place: HTMLElement, partsPlace: HTMLElement) => Promise<string>;
 }
 
-/** What a page has beside what all pages have. */
 export type OfPage = typeof globalThis & {
   resonance?: Pick<Live, "run">;
   resonanceLive?: LiveOfResults & LiveOfOwn;

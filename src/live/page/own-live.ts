@@ -1,4 +1,4 @@
-/** What the simulator's own page does with it once it is unpacked. */
+/** Entry point of the standalone simulator page, run once it is unpacked. */
 import { createEngine } from "../engine/client.ts";
 import type { LiveOfOwn, OfPage } from "./of-page.ts";
 import { Stage } from "./stage.ts";

@@ -1,13 +1,13 @@
-/** Files that hold their text packed: the engine unpacks them, and people say which of several tables is meant. */
+/** Reads an uploaded file, unpacking it in the engine if necessary. */
 import { packedKind, SIGNATURE_BYTES } from "../../files/packed/kind.ts";
 import { button, make } from "../dom.ts";
 import type { Engine, GivenPacked, GivenText, Unpacked } from "../messages.ts";
 import { type GivenFile, textOf } from "./given-files.ts";
 
 /**
- * Reads a file, packed or not. Of one with several tables, the name has the chosen one behind "#", as on the command line.
- * @param place where it asks which table is meant @param known the table, where that is known
- * @throws Error in words for people, where it cannot be unpacked
+ * Reads a file. If it has several tables, the chosen one is appended to its name after "#", as on the command line.
+ * @param place where to ask which table is meant
+ * @throws Error with a message for the user
  */
 export async function givenText(
   engine: Engine,
@@ -35,7 +35,7 @@ function unpackedBy(engine: Engine, file: GivenPacked): Promise<Unpacked> {
   });
 }
 
-/** Which of several tables somebody chooses. What was in the place is there again afterwards. */
+/** Restores the element's content afterwards. */
 function chosenOf(place: HTMLElement, name: string, parts: readonly string[]): Promise<string> {
   const before = [...place.childNodes];
   return new Promise((resolve) => {

@@ -1,21 +1,20 @@
-/** The film and the questions of a page, beside each other: both about one scenario, which the questions change. */
+/** Shows the animation and the what-if panel of one scenario side by side. */
 import { type Asking, mountAsk } from "../ask/mount.ts";
 import { button, dress, make } from "../dom.ts";
 import { mountFilm, type Showing } from "../film/mount.ts";
 import type { Asked, Engine, Scene, ShownNode } from "../messages.ts";
 
-/** By the names that buttons have for them. */
+/** The `data-live` values of the page's buttons. */
 export type Part = "watch" | "ask";
 
 const TITLES: { readonly [part in Part]: string } = { watch: "The network at work", ask: "What if?" };
 
-/** What leads from a part to the other where they are below each other. */
+/** Buttons between the panes when they are stacked. */
 const LEADS: { readonly [part in Part]: readonly [words: string, to: Part] } = {
   watch: ["What if?", "ask"],
   ask: ["See the animation", "watch"],
 };
 
-/** Where a part is shown. */
 interface Frame {
   readonly section: HTMLElement;
   readonly title: HTMLElement;
@@ -27,20 +26,20 @@ export class Parts {
   readonly #place: HTMLElement;
   readonly #grid = make("div", { class: "live-parts" });
   readonly #frames: { readonly [part in Part]: Frame };
-  /** What is shown once nothing else is: a missed alarm may have brought settings of its own. */
+  /** The default scenario; a missed-alarm scene may temporarily replace it. */
   asked: Asked;
-  /** What is shown, as it is. */
+  /** The current scenario without what-if changes. */
   #own: Asked;
-  /** With what the questions have changed. */
+  /** The same with them. */
   #changed: Asked;
   #film: Showing | undefined;
   #asking: Asking | undefined;
-  /** Beside long questions the film stays in view: all of it or, where it is higher than the window, its end. */
+  /** Keeps the animation in view beside a long panel; its bottom edge, if it is taller than the window. */
   readonly #resized = new ResizeObserver(() => {
     const { section } = this.#frames.watch;
     section.style.top = `${Math.min(0, innerHeight - section.offsetHeight)}px`;
   });
-  /** What had the focus before a part was shown. */
+  /** Gets the focus back on closing. */
   #opener: Element | null = null;
 
   /** @param place is emptied */
@@ -67,9 +66,9 @@ export class Parts {
     return { title, place, section: make("section", { "aria-label": TITLES[part], hidden: "" }, head, place) };
   }
 
-  /** Adds buttons that show the parts, where the page has none of its own. Nothing follows the parts there. */
+  /** Adds buttons that open the panes, for pages without their own. */
   offer(): void {
-    // A part is still empty when it is brought into view: without room below, it would grow beneath the window.
+    // A pane is still empty when scrolled to, so reserve room for it.
     this.#place.style.minHeight = "100vh";
     const buttons = [
       button("Watch the network", () => this.show("watch")),
@@ -78,14 +77,14 @@ export class Parts {
     this.#place.prepend(make("p", { class: "live-choices" }, ...buttons));
   }
 
-  /** Shows a part, and brings it into view. */
+  /** Opens a pane and scrolls to it. */
   show(part: Part): void {
     this.#opener = document.activeElement;
     this.open(part);
     this.#bring(part);
   }
 
-  /** Shows a part where it is. The film has the questions beside it: what to do next needs no reading. */
+  /** Opens a pane without scrolling. The what-if panel always opens with the animation. */
   open(part: Part): void {
     if (this.#film === undefined && this.#asking === undefined) {
       this.#own = this.asked;
@@ -95,7 +94,7 @@ export class Parts {
     this.#beginAsking();
   }
 
-  /** Shows a missed alarm, and asks about that world. */
+  /** Shows a missed alarm, with a what-if panel for that run. */
   watch(scene: Scene): void {
     this.#opener = document.activeElement;
     this.#endAsking();
@@ -105,7 +104,7 @@ export class Parts {
     this.#beginAsking();
   }
 
-  /** Ends what is shown, and empties the place. */
+  /** Unmounts both panes. */
   end(): void {
     this.#resized.disconnect();
     this.#film?.();
@@ -157,7 +156,7 @@ export class Parts {
       this.#film = undefined;
     } else {
       this.#endAsking();
-      // Nothing says any longer what was changed.
+      // Undo the changes, which are no longer displayed.
       if (this.#changed !== this.#own) this.#change(this.#own);
     }
     this.#arrange();
@@ -176,20 +175,18 @@ export class Parts {
     title.focus({ preventScroll: true });
   }
 
-  /** Nodes were moved on the map: that is a question too. */
+  /** Moving nodes on the map is a what-if change too. */
   #put(nodes: readonly ShownNode[]): void {
     this.#beginAsking();
     this.#asking!.place(nodes);
   }
 
-  /** The film shows what is asked. */
   #change(asked: Asked): void {
     this.#changed = asked;
     this.#film?.show(asked);
   }
 }
 
-/** What the film and the questions of a page look like beside each other. */
 const STYLE = `
 .live-parts{display:grid;gap:1.5rem;margin-top:1.5rem}
 .live-parts>section{min-width:0}

@@ -1,4 +1,4 @@
-/** The scenario that a page shows, one at a time: its own, one of a file, or one that the page's address brings. */
+/** Holds the one scenario that a page shows: its own, an uploaded one, or one from a link. */
 import { bringsScenario } from "../ask/link.ts";
 import { offerLinked } from "../ask/offer.ts";
 import type { PageEngine } from "../engine/client.ts";
@@ -9,19 +9,19 @@ export class Stage {
   readonly engine: PageEngine;
   #parts: Parts | undefined;
   #endOffer = (): void => {};
-  /** Of what was given last: who has waited for something does not go on once there is another. */
+  /** Generation counter, to abandon asynchronous work that has been superseded. */
   #turn = 0;
 
   constructor(engine: PageEngine) {
     this.engine = engine;
   }
 
-  /** The film and the questions; `undefined` where no scenario is shown. */
+  /** `undefined` if no scenario is shown. */
   get parts(): Parts | undefined {
     return this.#parts;
   }
 
-  /** The film and the questions are about this scenario from now on. */
+  /** Replaces the current scenario. */
   begin(place: HTMLElement, asked: Asked): Parts {
     this.end();
     this.#parts = new Parts(place, this.engine, asked);
@@ -33,7 +33,10 @@ export class Stage {
     this.#parts = undefined;
   }
 
-  /** Another thing takes the place of what is shown. @returns whether that is still the last one */
+  /**
+   * Clears the stage for new content.
+   * @returns a check that nothing newer has cleared it since
+   */
   clear(): () => boolean {
     const mine = ++this.#turn;
     this.#endOffer();
@@ -41,7 +44,7 @@ export class Stage {
     return () => this.#turn === mine;
   }
 
-  /** Offers the scenario that the page's address brings. */
+  /** Previews the scenario in the page's URL. */
   readonly offer = (place: HTMLElement): void => {
     this.clear();
     this.#endOffer = offerLinked(place, this.engine, location.hash, (asked) => {
@@ -54,12 +57,12 @@ export class Stage {
   };
 }
 
-/** The address brings a scenario only as long as that is shown: a page that is loaded again shows what was there last. */
+/** Removes a scenario from the URL once it is no longer shown, so that a reload does not bring it back. */
 export function forgetLink(): void {
   if (bringsScenario(location.hash)) history.replaceState(null, "", location.pathname + location.search);
 }
 
-/** The place is empty once somebody leaves what a link brings. */
+/** The element is empty once the user has left the linked scenario. */
 function forgetIfLeft({ currentTarget }: Event): void {
   if ((currentTarget as HTMLElement).childElementCount === 0) forgetLink();
 }

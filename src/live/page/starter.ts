@@ -1,7 +1,4 @@
-/**
- * Starts with each page that holds the simulator. It is small, so that the page is there as soon as without it: the rest is unpacked
- * when somebody touches it.
- */
+/** Small bootstrap script of every page that embeds the simulator. The rest is unpacked on first use, so that the page loads quickly. */
 import type { PageScene } from "../../../reports/page/simulator.ts";
 import { button } from "../dom.ts";
 import { type GivenFile, givenIn } from "./given-files.ts";
@@ -9,12 +6,12 @@ import type { OfPage } from "./of-page.ts";
 import type { Part } from "./parts.ts";
 import { unpacked, whole } from "./unpacked.ts";
 
-/** Each page has what its own elements lead to. */
+/** Each page implements only the part that its elements use. */
 type Live = NonNullable<OfPage["resonanceLive"]>;
 
 let started: Promise<Live> | undefined;
 
-/** What the unpacked script offers. */
+/** Unpacks the simulator once. */
 function live(): Promise<Live> {
   started ??= start();
   return started;
@@ -23,7 +20,7 @@ function live(): Promise<Live> {
 async function start(): Promise<Live> {
   const script = document.createElement("script");
   script.textContent = await unpacked("live");
-  document.head.append(script); // runs at once: the page's policy names its hash
+  document.head.append(script); // runs at once: the content security policy lists its hash
   const { resonanceLive } = globalThis as OfPage;
   if (resonanceLive === undefined) throw new Error("This browser did not start the simulator.");
   return resonanceLive;
@@ -36,7 +33,7 @@ if (section !== null) begin(section);
 
 type Use = (act: (live: Live, place: HTMLElement) => unknown) => Promise<void>;
 
-/** Files that are chosen or dropped, and examples, where the page has a place for them. */
+/** Handles chosen or dropped files and example buttons, if the page has them. */
 function beginFiles(section: HTMLElement, said: HTMLElement, use: Use): void {
   const shown = section.querySelector<HTMLElement>(".log-shown");
   const input = section.querySelector<HTMLInputElement>("#log-file");
@@ -51,7 +48,7 @@ function beginFiles(section: HTMLElement, said: HTMLElement, use: Use): void {
     void take(givenIn(input.files));
     input.value = ""; // the same file may be chosen again
   });
-  // Wherever it is dropped: a browser would leave the page, and open the file.
+  // Anywhere on the page, or the browser would navigate to the file.
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {
     event.preventDefault();
@@ -66,7 +63,7 @@ function beginFiles(section: HTMLElement, said: HTMLElement, use: Use): void {
   });
 }
 
-/** Missed alarms in the page's tables get buttons that lead to their film: without the simulator, there are none. */
+/** Adds "Watch" buttons to the missed alarms in the page's tables. */
 function beginScenes(use: Use): void {
   const scenes = JSON.parse(document.getElementById("live-scenes")?.textContent ?? "[]") as readonly PageScene[];
   for (const scene of scenes) {

@@ -1,4 +1,4 @@
-/** Files that somebody gives to the simulator's own page: a log, a mesh, or a scenario with the files that it names. */
+/** Opens files given to the standalone page: a log, a mesh, or a scenario with its input files. */
 import { make } from "../dom.ts";
 import type { Asked, GivenText } from "../messages.ts";
 import type { Follow } from "./advising.ts";
@@ -11,9 +11,9 @@ import { givenText } from "./packed-file.ts";
 import { forgetLink, type Stage } from "./stage.ts";
 
 interface Places {
-  /** For what is said of the files. */
+  /** For the file's view. */
   readonly place: HTMLElement;
-  /** For the film and the questions. */
+  /** For the animation and what-if panel. */
   readonly partsPlace: HTMLElement;
 }
 
@@ -22,11 +22,11 @@ const SCENARIO = /\.ya?ml$/i;
 export class Taking {
   readonly #stage: Stage;
   readonly #script: Promise<string>;
-  /** What a scenario waits for. */
+  /** Set while a scenario waits for input files. */
   #missing: MissingFiles | undefined;
   #endShown = (): void => {};
 
-  /** @param script the engine's */
+  /** @param script the engine's script */
   constructor(stage: Stage, script: Promise<string>) {
     this.#stage = stage;
     this.#script = script;
@@ -73,7 +73,7 @@ export class Taking {
     return files.length === 1 ? "" : `One log at a time: this is ${log.name}.`;
   }
 
-  /** Below the answers, which stay in view. @param asked `undefined` where there is nothing to simulate */
+  /** Opens the animation without scrolling away from the answers. */
   #showMesh(place: HTMLElement, asked: Asked | undefined): void {
     this.#stage.end();
     if (asked === undefined) return;
@@ -82,7 +82,6 @@ export class Taking {
     parts.open("watch");
   }
 
-  /** What advice leads to. */
   #followIn(place: HTMLElement): Follow {
     const stage = this.#stage;
     return {
@@ -98,7 +97,7 @@ export class Taking {
     };
   }
 
-  /** Shows a scenario once all files are there that it names. */
+  /** Shows a scenario once all its input files are available. */
   async #takeScenario(
     { name, content }: GivenFile,
     files: readonly GivenFile[],

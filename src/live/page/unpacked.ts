@@ -1,13 +1,16 @@
-/** What a page holds packed, as texts. */
+/** Reads the gzipped parts embedded in a page. */
 import { bytesOf } from "../../../reports/page/base85.ts";
 
-/** Once the page is read to its end: an address with a scenario is followed before, and so are quick clicks on long pages. */
+/** Links and early clicks may be handled before the document is fully parsed. */
 export const whole = new Promise<void>((resolve) => {
   if (document.readyState !== "loading") resolve();
   else document.addEventListener("DOMContentLoaded", () => resolve(), { once: true });
 });
 
-/** The text that a page holds under a name: see `packed.ts`. @throws {Error} where the page holds none */
+/**
+ * Decompresses a part by name: see `packed.ts`.
+ * @throws {Error} if the page has no such part
+ */
 export async function unpacked(name: string): Promise<string> {
   await whole;
   const packed = document.getElementById(`packed-${name}`)?.textContent;

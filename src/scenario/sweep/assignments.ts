@@ -1,4 +1,4 @@
-/** `--set path=v1,v2` and `--set path=1..5` on the command line of a sweep, beside `--set path=value`. */
+/** Applies a sweep's command-line options `--set path=v1,v2`, `--set path=1..5` and `--set path=value`. */
 import { type Override, readOverrides } from "../overrides.ts";
 import { pathInWords } from "../problem.ts";
 import type { Parameters } from "./axis.ts";
@@ -7,17 +7,14 @@ import type { Report } from "./report.ts";
 import { type Group, isAboutStudy, pathFault, readValues } from "./varied.ts";
 import { writtenOf } from "./written.ts";
 
-/** What is varied after the command line had its say. */
+/** The swept settings after applying the command line. */
 export interface Assigned {
   readonly groups: readonly Group[];
   /** Settings with a single value. */
   readonly fixed: Parameters;
 }
 
-/**
- * Changes what a scenario varies: several values replace a setting's own, where it moves together with others, too; one
- * value fixes the setting.
- */
+/** Several values replace a setting's swept values, even within a zipped group; a single value fixes the setting. */
 export function assign(groups: readonly Group[], set: readonly string[], report: Report): Assigned {
   let varied = groups;
   const fixed = new Map<string, Parameters[string]>();
@@ -29,7 +26,7 @@ export function assign(groups: readonly Group[], set: readonly string[], report:
       continue;
     }
     const [override] = readOverrides([text], undefined).overrides;
-    if (override === undefined) continue; // whoever loads the scenario with it says why
+    if (override === undefined) continue; // reported when the scenario is loaded
     const path = pathInWords(override.path);
     varied = varied.map((group) => group.filter((one) => one.path !== path)).filter(({ length }) => length > 0);
     if (!isAboutStudy(path)) fixed.set(path, writtenOf(override.value));
@@ -38,15 +35,12 @@ export function assign(groups: readonly Group[], set: readonly string[], report:
   return { groups: varied, fixed: Object.fromEntries(fixed) };
 }
 
-/** The `--set` texts with a single value: those that load the scenario itself. */
+/** Returns the `--set` texts with a single value, which apply to the base scenario. */
 export function singleValued(set: readonly string[]): readonly string[] {
   return set.filter((text) => severalIn(text) === undefined);
 }
 
-/**
- * The values as YAML reads them in a list, where there are several: brackets, braces and quotes keep commas together, and a
- * title may have some.
- */
+/** Parses the value as a YAML list, so that brackets, braces and quotes protect commas. A title may contain commas. */
 function severalIn(text: string): Override | undefined {
   const equals = text.indexOf("=");
   if (equals < 0 || isAboutStudy(text.trim())) return undefined;
@@ -74,7 +68,7 @@ function vary(
   return groups.map((group) => group.map((one) => (one.path === path ? varied : one)));
 }
 
-/** One value for all inside of several values would be lost. */
+/** A fixed value inside a swept setting would be overwritten. */
 function refuseInside(groups: readonly Group[], path: string, text: string, report: Report): void {
   const outer = groups.flat().find((one) => path.startsWith(`${one.path}.`) || path.startsWith(`${one.path}[`));
   if (outer === undefined) return;

@@ -1,23 +1,23 @@
-/** What a sweep varies, as plain data. */
+/** Types for the axes of a sweep. */
 
 /**
- * A swept value as a scenario file or `--set path=value` would say it: 0.1, "10 s", "[20 Hz, 80 Hz]", "{kind: kibam}". A
- * text that would read as something else has its quotes: "\"true\"".
+ * A swept value in `--set` syntax: 0.1, "10 s", "[20 Hz, 80 Hz]", "{kind: kibam}". A string that would parse as something else is quoted:
+ * "\"true\"".
  */
 export type Written = string | number | boolean | null;
 
-/** Swept settings: path ("protocols.resonance.threshold") → value. */
+/** Swept values by path ("protocols.resonance.threshold"). */
 export type Parameters = { readonly [path: string]: Written };
 
-/** Settings that are varied together, with all their values in order. */
+/** Settings that are varied together, with their values in order. */
 export interface SweptAxis {
-  /** More than one where they are zipped. */
+  /** Several if they are zipped. */
   readonly paths: readonly string[];
-  /** Of each step, a value for each path. */
+  /** For each step, a value per path. */
   readonly steps: readonly (readonly Written[])[];
   /**
-   * Whether people can choose it for each protocol (its own settings, how radios listen), rather than meet it as a
-   * circumstance (size of the field, losses, how often machines fail).
+   * True for a parameter tuned per protocol (its own settings, duty cycling); false for an environmental factor (field size, loss, fault
+   * rate).
    */
   readonly isChoice: boolean;
 }

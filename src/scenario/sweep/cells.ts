@@ -1,22 +1,22 @@
-/** The combinations of a sweep. They are made one at a time: memory does not grow with their number. */
+/** Enumerates a sweep's parameter combinations lazily, in constant memory. */
 import type { Parameters, SweptAxis } from "./axis.ts";
 import { type Columns, type Exclusion, type Test, testOf } from "./exclusion.ts";
 import { assignmentOf } from "./written.ts";
 
 /** One combination of swept values. */
 export interface Cell {
-  /** Its position among those that are not excluded, from 0. */
+  /** 0-based index among the cells that are not excluded. */
   readonly index: number;
   readonly parameters: Parameters;
 }
 
-/** All combinations that no condition excludes, the last axis changing fastest. Without axes there is one, without settings. */
+/** Yields all cells that are not excluded, the last axis changing fastest. Without axes there is one empty cell. */
 export function* cellsOf(axes: readonly SweptAxis[], except: readonly Exclusion[] = []): Generator<Cell, void, void> {
   let index = 0;
   for (const steps of combinations(axes, except)) yield { index: index++, parameters: parametersAt(axes, steps) };
 }
 
-/** The first combination with each of the swept values, as far as they occur. */
+/** Yields the first cell in which each swept value occurs. */
 export function* samplesOf(axes: readonly SweptAxis[], except: readonly Exclusion[]): Generator<Cell, void, void> {
   const unseen = axes.map(({ steps }) => new Set(steps.keys()));
   let index = 0;
@@ -29,7 +29,7 @@ export function* samplesOf(axes: readonly SweptAxis[], except: readonly Exclusio
   }
 }
 
-/** How many combinations there are. */
+/** Counts the cells. */
 export function countCells(axes: readonly SweptAxis[], except: readonly Exclusion[] = []): number {
   if (except.length === 0) return axes.reduce((product, { steps }) => product * steps.length, 1);
   let count = 0;
@@ -37,21 +37,18 @@ export function countCells(axes: readonly SweptAxis[], except: readonly Exclusio
   return count;
 }
 
-/**
- * Texts for `--set` that set a combination's values. Settings come after those that they are part of, so that none is
- * overwritten.
- */
+/** Returns a cell's `--set` overrides, parents before children so that none is overwritten. */
 export function overridesOf(parameters: Parameters): readonly string[] {
   return outerFirst(Object.keys(parameters)).map((path) => assignmentOf(path, parameters[path]!));
 }
 
-/** Paths in an order in which they can be set. */
+/** Sorts paths by depth. */
 export function outerFirst(paths: readonly string[]): readonly string[] {
   const depth = (path: string): number => path.split(/[.[]/u).length;
   return [...paths].sort((a, b) => depth(a) - depth(b));
 }
 
-/** Where the values of each swept setting stand. */
+/** Maps each swept path to its axis and values. */
 export function columnsOf(axes: readonly SweptAxis[]): Columns {
   const columns = axes.flatMap(({ paths, steps }, axis) =>
     paths.map((path, at) => [path, { axis, values: steps.map((step) => step[at]!) }] as const),
@@ -59,7 +56,7 @@ export function columnsOf(axes: readonly SweptAxis[]): Columns {
   return new Map(columns);
 }
 
-/** The steps on each axis, the same array each time. */
+/** Yields the step index on each axis, reusing one array. */
 function* combinations(
   axes: readonly SweptAxis[],
   except: readonly Exclusion[],
@@ -73,7 +70,7 @@ function* combinations(
   } while (advance(steps, axes));
 }
 
-/** To the next combination. @returns false after the last */
+/** Advances like an odometer; returns false after the last combination. */
 function advance(steps: number[], axes: readonly SweptAxis[]): boolean {
   for (let axis = axes.length - 1; axis >= 0; axis--) {
     steps[axis]!++;

@@ -1,13 +1,11 @@
-/** The forms of `sweep` and `repeat`, for people and for editors. */
+/** Help texts and JSON Schemas of the `sweep` and `repeat` sections. */
 import { MAXIMUM_SEEDS } from "./seeds.ts";
 
-/** What the parts are for. */
 export const STUDY_PARTS = {
   sweep: "Settings to vary: path → list of values, or a range. A single run ignores it.",
   repeat: "How often to repeat with other seeds, or which seeds. A single run ignores it.",
 } as const;
 
-/** How each part is written: what it is for → an example. */
 export const STUDY_FORMS = {
   sweep: {
     values: "protocols.resonance.threshold: [0.05, 0.1, 0.2]",
@@ -25,7 +23,6 @@ export const STUDY_FORMS = {
 
 const VALUE = ["string", "number", "boolean", "null"];
 
-/** Their JSON Schemas. */
 export const STUDY_SCHEMAS = {
   sweep: {
     description: STUDY_PARTS.sweep,

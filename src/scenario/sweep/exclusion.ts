@@ -1,4 +1,4 @@
-/** Conditions that exclude combinations: `nodes.count > 100 and protocols.resonance.ttl < 4`. */
+/** Conditions that exclude cells from a sweep: `nodes.count > 100 and protocols.resonance.ttl < 4`. */
 import { alternatives, didYouMean, type Fault, inWords } from "../fault.ts";
 import { readOverrides } from "../overrides.ts";
 import type { Parameters, Written } from "./axis.ts";
@@ -16,31 +16,29 @@ const RELATIONS = {
 
 export type Relation = keyof typeof RELATIONS;
 
-/** A swept setting, or a value. */
 export type Operand = { readonly path: string } | { readonly value: Written };
 
-/** Two operands and what must hold between them. */
 export interface Comparison {
   readonly left: Operand;
   readonly relation: Relation;
   readonly right: Operand;
 }
 
-/** Excludes the combinations for which all of its comparisons hold. */
+/** Excludes the cells for which all comparisons hold. */
 export type Exclusion = readonly Comparison[];
 
 const COMPARISON = /^([^\s<>=!]+)\s*(==?|!=|<=?|>=?)\s*(.+)$/u;
 const EXPECTED = "a condition such as nodes.count > 100 and protocols.resonance.ttl < 4";
 
-/** What a condition may name. */
+/** The settings that a condition may refer to. */
 export interface Known {
   /** Paths of the swept settings. */
   readonly swept: readonly string[];
-  /** Settings with one value for all combinations. */
+  /** Settings with the same value in all cells. */
   readonly fixed: Parameters;
 }
 
-/** Reads a condition. @param columns the values of the swept settings */
+/** Parses and checks a condition. */
 export function readExclusion(input: unknown, known: Known, columns: Columns): Exclusion | Fault {
   if (typeof input !== "string") return { found: inWords(input), expected: EXPECTED };
   const comparisons: Comparison[] = [];
@@ -81,19 +79,19 @@ function writtenIn(text: string): Operand | undefined {
   return ok ? { value: writtenOf(overrides[0]!.value) } : undefined;
 }
 
-/** Where the values of a swept setting stand. */
+/** A swept setting's axis index and values. */
 export interface Column {
   readonly axis: number;
   readonly values: readonly Written[];
 }
 
-/** Path → its values. */
+/** By setting path. */
 export type Columns = ReadonlyMap<string, Column>;
 
-/** A comparison of steps: the position on each axis → whether it holds. */
+/** Tests a cell, given as the step index on each axis. */
 export type Test = (steps: readonly number[]) => boolean;
 
-/** Prepares a comparison, so that it looks values up by their steps. */
+/** Compiles a comparison into a predicate over step indices. */
 export function testOf({ left, relation, right }: Comparison, columns: Columns): Test {
   const [a, b] = [columnOf(left, columns), columnOf(right, columns)];
   const keys = keysOf([...a.values, ...b.values]);
@@ -106,14 +104,14 @@ export function testOf({ left, relation, right }: Comparison, columns: Columns):
   };
 }
 
-/** Whether the values of a comparison have an order, where it asks for one. */
+/** Ordering comparisons need numeric values. */
 function canCompare({ left, relation, right }: Comparison, columns: Columns): boolean {
   if (relation === "=" || relation === "!=") return true;
   const keys = keysOf([...columnOf(left, columns).values, ...columnOf(right, columns).values]);
   return keys.some((key) => typeof key === "number");
 }
 
-/** A value is a column of one, on no axis. */
+/** A literal is a one-value column on no axis. */
 function columnOf(operand: Operand, columns: Columns): Column {
   return "path" in operand ? columns.get(operand.path)! : { axis: -1, values: [operand.value] };
 }

@@ -1,4 +1,3 @@
-/** What a scenario's own `sweep` varies. */
 import { type Fault, inWords } from "../fault.ts";
 import { isSettings } from "../shape.ts";
 import type { PlaceOf, Report } from "./report.ts";
@@ -7,19 +6,18 @@ import { type Group, pathFault, readValues, type Varied } from "./varied.ts";
 const EXPECTED = "settings to vary, such as { protocols.resonance.threshold: [0.1, 0.2] }";
 const TOGETHER = "settings that move together, such as { nodes.count: [20, 50], duration: [6 h, 3 h] }";
 
-/** A condition as written, and its path in the file. */
+/** An unparsed condition and its path in the file. */
 export interface WrittenCondition {
   readonly input: unknown;
   readonly path: readonly (string | number)[];
 }
 
-/** The settings that `sweep` varies, and its conditions. */
 export interface FilePart {
   readonly groups: readonly Group[];
   readonly conditions: readonly WrittenCondition[];
 }
 
-/** Reads the mapping: paths, `together` and `except`. */
+/** Reads a scenario's `sweep` section: paths, `together` and `except`. */
 export function readFilePart(sweep: unknown, placeOf: PlaceOf, report: Report): FilePart {
   if (!isSettings(sweep ?? {})) {
     report.add(placeOf(["sweep"], "value"), "sweep", { found: inWords(sweep), expected: EXPECTED });
@@ -42,7 +40,7 @@ export function readFilePart(sweep: unknown, placeOf: PlaceOf, report: Report): 
 
 type Path = readonly (string | number)[];
 
-/** One entry, or those of a list. */
+/** Accepts one entry or a list. */
 function entriesOf(input: unknown, path: Path): readonly (readonly [input: unknown, path: Path])[] {
   if (input === undefined || input === null) return [];
   return Array.isArray(input) ? input.map((entry, index) => [entry, [...path, index]]) : [[input, path]];

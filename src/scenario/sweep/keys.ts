@@ -1,15 +1,15 @@
-/** Which swept values are the same, and which is larger: 10 s is 10000 ms, and less than 1 min. */
+/** Keys for comparing swept values across units: 10 s equals 10000 ms and is less than 1 min. */
 import type { Dimension } from "../../../sim/base/parameters.ts";
 import { parseQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";
 import type { Written } from "./axis.ts";
 
-/** A number where values can be ordered, else a text that is the same for the same value. */
+/** A number if values can be ordered, otherwise a string. */
 export type Key = number | string;
 
 const DIMENSIONS = [...Object.keys(UNITS), "sensor"] as Dimension[];
 
-/** A key for each value, comparable among them: numbers where one dimension fits all of them. */
+/** Returns mutually comparable keys: numbers if one dimension fits all values. */
 export function keysOf(values: readonly Written[]): readonly Key[] {
   const isPlain = values.every((value) => typeof value !== "string");
   const amounts = isPlain ? values : measured(values);
@@ -19,7 +19,7 @@ export function keysOf(values: readonly Written[]): readonly Key[] {
   });
 }
 
-/** The values as numbers of the first dimension that fits them; what is neither number nor text stays out of it. */
+/** Uses the first dimension that fits. Booleans and null are skipped. */
 function measured(values: readonly Written[]): readonly (number | undefined)[] | undefined {
   for (const dimension of DIMENSIONS) {
     const amounts = measuredAs(dimension, values);

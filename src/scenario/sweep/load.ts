@@ -1,4 +1,4 @@
-/** From a scenario file and the command line to a study: what varies, with which seeds, and each of its scenarios. */
+/** Loads a sweep from a scenario file and the command line: its axes, its seeds and the scenario of each cell. */
 import { type LoadOptions, type LoadResult, ScenarioFamily } from "../load.ts";
 import { formatProblem, inOrder, type Place, problemAt, type ScenarioProblem } from "../problem.ts";
 import { isSettings } from "../shape.ts";
@@ -10,34 +10,28 @@ import { type ReadSweep, readSweep } from "./read.ts";
 import { MAXIMUM_SEEDS, readRepeat, seedsOf } from "./seeds.ts";
 import { assignmentOf } from "./written.ts";
 
-/** What is given beside the text. `set` may give a setting several values: `path=v1,v2` or `path=1..5`. */
+/** Here `set` may give several values: `path=v1,v2` or `path=1..5`. */
 export interface SweepOptions extends LoadOptions {
-  /** How many seeds; left out: as many as the scenario says. */
+  /** Number of seeds. Default: the scenario's. */
   readonly seeds?: number;
 }
 
-/** A study before anything is simulated. */
 export interface LoadedSweep extends ReadSweep {
-  /** All different; a study with more of them begins with the same. */
+  /** Distinct; a larger count extends the same list. */
   readonly seeds: readonly string[];
   /**
-   * The scenario of a combination, with all its problems where it has some; a problem of a swept value is placed where the
-   * sweep says the value.
+   * Loads a cell's scenario. Problems with a swept value are located in the sweep.
    * @param seed default: the first
    */
   scenario(parameters: Parameters, seed?: string): LoadResult;
 }
 
-/** A study, or what is wrong with it. */
 export type LoadedSweepResult = LoadedSweep | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
-/** Most scenarios that are checked beforehand, so that wrong values are told together. */
+/** Cells validated up front, so that invalid values are reported together. */
 const CHECKED_BEFOREHAND = 1000;
 
-/**
- * Reads a study and checks each value of it. Combinations of values that do not go together show when their scenario is
- * asked for.
- */
+/** Loads a sweep and validates each value. Invalid combinations are found only when their cell is loaded. */
 export function loadSweep(input: string | Uint8Array, options: SweepOptions): LoadedSweepResult {
   const { set = [] } = options;
   const family = new ScenarioFamily(input, { ...options, set: singleValued(set) });
@@ -57,7 +51,7 @@ export function loadSweep(input: string | Uint8Array, options: SweepOptions): Lo
   return wrong.length > 0 ? { ok: false, problems: wrong } : { ...varied, seeds, scenario };
 }
 
-/** Seeds that look like numbers count as they are written. */
+/** Numeric seeds are taken as written. */
 function repeatAsWritten(family: ScenarioFamily): unknown {
   const repeat = family.part("repeat");
   if (!isSettings(repeat) || !Array.isArray(repeat.seeds)) return repeat;
@@ -78,18 +72,17 @@ function repeatProblems(
   return [problemAt(place, [], { expected: `a whole number from 1 to ${MAXIMUM_SEEDS}` }, String(seeds))];
 }
 
-/** Where each swept value is said, by the text that sets it. */
 function placesOf(parameters: Parameters, { places }: ReadSweep): ReadonlyMap<string, Place> {
   return new Map(Object.entries(parameters).map(([path, value]) => [assignmentOf(path, value), places[path]!]));
 }
 
-/** Puts a problem of a swept value where the sweep says the value. */
+/** Moves a problem from a generated override to the swept value's own location. */
 function placedAt(places: ReadonlyMap<string, Place>, problem: ScenarioProblem): ScenarioProblem {
   const place = places.get(problem.file.replace(/^--set /u, ""));
   return place === undefined ? problem : { ...problem, file: place.file, line: place.line, column: place.column };
 }
 
-/** Problems of all values, each looked at in the first combination that has it. */
+/** Checks each value in the first cell that has it. */
 function wrongValues({ axes, except }: ReadSweep, scenario: LoadedSweep["scenario"]): readonly ScenarioProblem[] {
   const problems = new Map<string, ScenarioProblem>();
   let checked = 0;

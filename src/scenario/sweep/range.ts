@@ -1,7 +1,6 @@
 /**
- * Ranges of values: `0.05..0.3:0.05`, `10 s..60 s:10 s`, `1..5` by one, `1 s..64 s:x2` by a factor.
- *
- * Decimals are added and multiplied exactly, so that 0.1 + 0.2 is 0.3.
+ * Parses ranges: `0.05..0.3:0.05`, `10 s..60 s:10 s`, `1..5` (step 1), `1 s..64 s:x2` (factor 2). Arithmetic is decimal, so 0.1 + 0.2 is
+ * 0.3.
  */
 import * as BigDecimal from "effect/BigDecimal";
 import { log10 } from "../../../sim/base/maths.ts";
@@ -11,15 +10,14 @@ import { printQuantity } from "../quantity.ts";
 import { UNITS } from "../units.ts";
 import type { Written } from "./axis.ts";
 
-/** The values of a range, what is wrong with it, or `undefined` for a text that is no range. */
 export type Range = { readonly ok: true; readonly values: readonly Written[] } | ({ readonly ok: false } & Fault);
 
-/** Most values that one setting may take in a sweep. */
+/** Per swept setting. */
 export const MAXIMUM_VALUES = 100_000;
 
-/** Digits of the values between decimal powers: 1, 1.5, 2.25, 3.38. */
+/** Significant digits with a fractional factor: 1, 1.5, 2.25, 3.38. */
 const DIGITS_OF_POWERS = 3;
-/** Digits carried from one power to the next. */
+/** Working precision of a geometric series. */
 const DIGITS_CARRIED = 40;
 
 const NUMBER = String.raw`[+-]?(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d{1,2})?`;
@@ -29,10 +27,10 @@ const RANGE = new RegExp(String.raw`^${AMOUNT}\s*\.\.\s*${AMOUNT}(?:\s*:\s*(?:[x
 const LIKE_A_RANGE = /^[+-]?\.?\d.*\.\.\s*[+-]?\.?\d/u;
 const LONGEST_TEXT = 200;
 
-/** What a range looks like. */
+/** The syntax, for error messages. */
 export const RANGE_EXPECTED = "a range such as 10 s..60 s:10 s, 1..5, or 1 s..64 s:x2 for doubled values";
 
-/** Reads a range, its end included where the steps meet it. */
+/** Parses a range, including its end if a step lands on it; `undefined` if the text is not a range. */
 export function readRange(input: string): Range | undefined {
   const text = input.trim().replaceAll("−", "-");
   if (text.length > LONGEST_TEXT || !LIKE_A_RANGE.test(text)) return undefined;
@@ -40,7 +38,7 @@ export function readRange(input: string): Range | undefined {
   if (match === null) return { ok: false, expected: RANGE_EXPECTED };
   const [, from, fromUnit, to, toUnit, factor, step = "1", stepUnit] = match as (string | undefined)[];
   const unit = fromUnit ?? toUnit ?? stepUnit;
-  // Levels in dBm are a number of dB apart.
+  // A range in dBm has steps in dB.
   const units = [unit, toUnit ?? unit, stepUnit === "dB" && unit === "dBm" ? unit : (stepUnit ?? unit)];
   const scale = scaleOf(units);
   if (scale === undefined) return { ok: false, expected: "a range whose ends and step have units that go together" };
@@ -82,13 +80,12 @@ function powers(low: Decimal, high: Decimal, factor: Decimal): readonly Decimal[
 
 const tooMany: Fault = { found: "a range of very many values", expected: `at most ${MAXIMUM_VALUES} values` };
 
-/** How the amounts of a range are read and written. */
 interface Scale {
   read(digits: string, unit: string | undefined): Decimal;
   write(value: Decimal): Written;
 }
 
-/** In their one unit, or exactly converted between several; `undefined` where these do not go together. */
+/** Keeps a common unit, or converts exactly between several; `undefined` if they are incompatible. */
 function scaleOf(units: readonly (string | undefined)[]): Scale | undefined {
   const [unit] = units;
   if (unit === undefined) return { read: decimal, write: BigDecimal.toNumberUnsafe };
@@ -107,7 +104,7 @@ function decimal(digits: string): Decimal {
   return BigDecimal.fromStringUnsafe(digits);
 }
 
-/** Rounded to this many significant digits. */
+/** Rounds to significant digits. */
 function rounded(value: Decimal, digits: number): Decimal {
   const { value: figures, scale } = BigDecimal.normalize(value);
   const excess = String(figures).length - digits;

@@ -1,4 +1,4 @@
-/** A scenario's `sweep` and the command line's `--set`, checked and turned into axes. */
+/** Validates a scenario's `sweep` section and the command line's `--set` options, and turns them into axes. */
 import type { Fault } from "../fault.ts";
 import type { Place, ScenarioProblem } from "../problem.ts";
 import { assign } from "./assignments.ts";
@@ -10,33 +10,29 @@ import { keysOf } from "./keys.ts";
 import { type PlaceOf, Report } from "./report.ts";
 import type { Group } from "./varied.ts";
 
-/** Most settings that move on their own, and most combinations of their values. */
 export const MAXIMUM_AXES = 16;
 export const MAXIMUM_CELLS = 1_000_000;
 
-/** What a sweep varies. */
 export interface ReadSweep {
   readonly ok: true;
-  /** Each with two steps at least, in the order of the file, then of the command line. */
+  /** Each has at least two steps. In file order, then command-line order. */
   readonly axes: readonly SweptAxis[];
   readonly except: readonly Exclusion[];
-  /** Settings for which the sweep gives just one value: they belong to every combination. */
+  /** Settings with a single value, which apply to every cell. */
   readonly fixed: Parameters;
-  /** Where the values of each setting are said. */
+  /** Source location of each setting's values. */
   readonly places: { readonly [path: string]: Place };
-  /** Sentences about values that count once, and conditions without effect. */
+  /** Notes on duplicate values and ineffective conditions. */
   readonly notes: readonly string[];
 }
 
-/** What a sweep varies, or everything wrong with it. */
 export type SweepResult = ReadSweep | { readonly ok: false; readonly problems: readonly ScenarioProblem[] };
 
 const IN_SWEEP: PlaceOf = () => ({ file: "sweep", line: undefined, column: undefined });
 
 /**
- * Reads what a sweep varies. What the command line says of a setting replaces what the scenario says of it: several values
- * vary it, a single one fixes it.
- * @param sweep the scenario's own part, as the file says it
+ * Reads a sweep's definition. The command line overrides the scenario: several values vary a setting, one value fixes it.
+ * @param sweep the raw `sweep` section
  * @param set `path=value` texts
  */
 export function readSweep(sweep: unknown, set: readonly string[] = [], placeOf: PlaceOf = IN_SWEEP): SweepResult {
@@ -45,7 +41,7 @@ export function readSweep(sweep: unknown, set: readonly string[] = [], placeOf: 
   const assigned = assign(file.groups, set, report);
   const { axes, fixed, notes } = axesOf(assigned.groups, report);
   const known = { swept: axes.flatMap(({ paths }) => paths), fixed: { ...assigned.fixed, ...fixed } };
-  const conditions = report.problems.length === 0 ? file.conditions : []; // they may name what is missing now
+  const conditions = report.problems.length === 0 ? file.conditions : []; // after an error they could name a dropped setting
   const except = exclusionsOf(conditions, { known, axes, placeOf, report });
   const size = sizeFault(axes);
   if (size !== undefined) report.add(placeOf(["sweep"], "key"), "sweep", size);
@@ -101,7 +97,6 @@ function exclusionsOf(
   });
 }
 
-/** What is too large about a sweep. */
 function sizeFault(axes: readonly SweptAxis[]): Fault | undefined {
   if (axes.length > MAXIMUM_AXES) return { found: `${axes.length} axes`, expected: `at most ${MAXIMUM_AXES}` };
   const cells = countCells(axes);
@@ -113,13 +108,13 @@ function sizeFault(axes: readonly SweptAxis[]): Fault | undefined {
   };
 }
 
-/** Settings that people choose for a protocol, or for all of them; what they are part of counts as well. */
+/** Paths, with their children, that are tuned parameters rather than factors. */
 const CHOICE = /^(protocols|radio\.(listening|leaves|preset|spreadingFactor|bandwidth|codingRate|txPower))(\.|\[|$)/u;
 
-/** An axis without repeated steps, and how many there were beside it; or what keeps settings from moving together. */
+/** An axis and the number of duplicate steps removed, or an error. */
 type GroupAxis = { readonly axis: SweptAxis; readonly repeated: number } | Fault;
 
-/** The axis of settings that move together. */
+/** Zips a group's settings into one axis. */
 function axisOf(group: Group): GroupAxis {
   const [first, ...others] = group as readonly [Group[number], ...Group];
   const other = others.find(({ values }) => values.length !== first.values.length);

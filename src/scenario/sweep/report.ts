@@ -1,15 +1,14 @@
-/** How the parts of a sweep tell what is wrong with them. */
 import type { Fault } from "../fault.ts";
 import { type Place, problemAt, type ScenarioProblem } from "../problem.ts";
 
-/** Where a part of a scenario stands. */
+/** Returns the source location of a setting's key or value. */
 export type PlaceOf = (path: readonly (string | number)[], about: "key" | "value") => Place;
 
-/** Collects problems. */
+/** Collects the problems found while reading a sweep. */
 export class Report {
   readonly problems: ScenarioProblem[] = [];
 
-  /** @param path the setting, as people write it */
+  /** @param path the formatted setting path */
   add(place: Place, path: string, fault: Fault): void {
     this.problems.push(problemAt(place, [path], fault, "nothing"));
   }

@@ -1,16 +1,14 @@
-/** The seeds of a study. */
+/** Reads `repeat` and derives a study's seeds. */
 import { type Fault, inWords } from "../fault.ts";
 import { isSettings } from "../shape.ts";
 
-/** Most seeds of a study. */
 export const MAXIMUM_SEEDS = 100_000;
 
-/** A scenario's `repeat`, read: a number of seeds, or the seeds themselves. */
 export type Repeat = { readonly count: number } | { readonly seeds: readonly string[] };
 
 const EXPECTED = "seeds: 10, or the seeds themselves: seeds: [hall-1, hall-2]";
 
-/** Reads `repeat: { seeds: 10 }` or `{ seeds: [hall-1, hall-2] }`; without `repeat` there is one. */
+/** Reads `repeat: { seeds: 10 }` or `{ seeds: [hall-1, hall-2] }`. Default: one seed. */
 export function readRepeat(repeat: unknown): Repeat | Fault {
   if (repeat === undefined) return { count: 1 };
   if (!isSettings(repeat)) return { found: inWords(repeat), expected: EXPECTED };
@@ -30,9 +28,8 @@ function isSeed(value: unknown): boolean {
 }
 
 /**
- * The seeds of a study, all different: those that are listed, or the scenario's own; then derived ones, "hall-1/2", which
- * anybody can type. A larger study begins with the seeds of a smaller one.
- * @param count how many, where it differs from what `repeat` says
+ * Returns distinct seeds: those listed or the scenario's own, then derived ones such as "hall-1/2". A larger count extends the same list.
+ * @param count overrides the count in `repeat`
  */
 export function seedsOf(repeat: Repeat, seed: string, count?: number): readonly string[] {
   const listed = "seeds" in repeat ? repeat.seeds : [seed];

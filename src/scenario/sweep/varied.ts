@@ -1,4 +1,4 @@
-/** The values of swept settings, as `sweep` and `--set` list them. */
+/** Reads and checks swept settings, for both `sweep` and `--set`. */
 import { type Fault, inWords } from "../fault.ts";
 import { readOverrides } from "../overrides.ts";
 import type { Place } from "../problem.ts";
@@ -7,17 +7,17 @@ import type { Written } from "./axis.ts";
 import { MAXIMUM_VALUES, RANGE_EXPECTED, readRange } from "./range.ts";
 import { writtenOf } from "./written.ts";
 
-/** A swept setting with its values, and where they are said. */
+/** A swept setting with its values and their source location. */
 export interface Varied {
   readonly path: string;
   readonly values: readonly Written[];
   readonly place: Place;
 }
 
-/** Settings that move together; mostly one. */
+/** Settings that vary together; usually one. */
 export type Group = readonly Varied[];
 
-/** The values of a list, a range, or a list of both. A list or settings inside the list are one value. */
+/** Reads a range, or a list of values and ranges. A nested list or mapping is one value. */
 export function readValues(input: unknown): readonly Written[] | Fault {
   if (isSettings(input)) {
     const [name = "count"] = Object.keys(input);
@@ -33,7 +33,7 @@ export function readValues(input: unknown): readonly Written[] | Fault {
   return { expected: `from 1 to ${MAXIMUM_VALUES} values: a list, or ${RANGE_EXPECTED}` };
 }
 
-/** What keeps a path from being swept. */
+/** Returns an error if a path cannot be swept. */
 export function pathFault(path: string): Fault | undefined {
   const [problem] = readOverrides([`${path}=0`], undefined).problems;
   if (problem !== undefined) return { found: problem.found, expected: problem.expected };
@@ -47,7 +47,7 @@ export function pathFault(path: string): Fault | undefined {
   return isAboutStudy(path) ? { found: path, expected: "settings of the network or of a protocol" } : undefined;
 }
 
-/** Whether a path leads to texts about a study, to what it expects, to its verdict, or to the parts that describe one: they are the same for all its runs. */
+/** Whether a path belongs to the study as a whole, and so cannot differ between runs. */
 export function isAboutStudy(path: string): boolean {
   return /^(title|description|expect|verdict|references|sweep|repeat)\b/u.test(path);
 }

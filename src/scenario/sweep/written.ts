@@ -1,4 +1,4 @@
-/** Swept values as people write them, and back to plain data. */
+/** Formats plain data in the syntax of swept values and `--set`. */
 import { stringify } from "yaml";
 import type { Written } from "./axis.ts";
 
@@ -9,10 +9,10 @@ const FLOW = {
   lineWidth: 0,
   version: "1.2",
 } as const;
-/** A number and its unit, "125 ms": by far the most texts, and none of them needs quotes. */
+/** Fast path for the most common strings, such as "125 ms", which need no quotes. */
 const QUANTITY = /^-?\d+(\.\d+)? [A-Za-z%]+$/u;
 
-/** What one would write for plain data from a scenario file: a number, "10 s", "[20 Hz, 80 Hz]". */
+/** Converts plain data to a swept value: a number, "10 s", "[20 Hz, 80 Hz]". */
 export function writtenOf(value: unknown): Written {
   if (value === null || value === undefined) return null;
   if (typeof value === "number") return value + 0; // no negative zero
@@ -20,7 +20,7 @@ export function writtenOf(value: unknown): Written {
   return typeof value === "string" && value.includes("\n") ? JSON.stringify(value) : stringify(value, FLOW).trimEnd();
 }
 
-/** The `path=value` text that sets a swept value. */
+/** Formats `path=value`. */
 export function assignmentOf(path: string, written: Written): string {
   return `${path}=${written}`;
 }

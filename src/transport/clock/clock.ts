@@ -1,23 +1,22 @@
-/** The clock of a node on real sockets: the machine's, or one stepped from outside. */
+/** The clock of a node on real sockets: the wall clock, or one stepped externally. */
 
-/** Something that is to happen, and can be called off. */
+/** A cancellable scheduled callback. */
 export interface Alarm {
   cancel(): void;
 }
 
 /**
- * A clock with alarms. *Run time* counts µs from the start of the run and is the same for all nodes of a mesh as far as
- * their clocks agree; *local time* is what the node itself reads, and may drift.
+ * A clock with timers. *Run time* is µs since the start of the run, common to all nodes as far as their clocks agree. *Local time* is what
+ * the node reads, and may drift.
  */
 export interface Clock {
-  /** The local time, µs since the Unix epoch. It never runs backwards. */
+  /** Local time since the Unix epoch; monotonic. */
   localUs(): number;
-  /** What the local clock shows at an instant of the run. */
+  /** Converts run time to local time. */
   localUsAt(runUs: number): number;
-  /** The run time. */
   runUs(): number;
-  /** Acts once, `delayUs` of local time from now; later than asked, never earlier, and never before it returns. */
+  /** Calls back after `delayUs` of local time: possibly late, never early, never synchronously. */
   after(delayUs: number, act: () => void): Alarm;
-  /** Acts once at an instant of the run, or as soon as possible where that is past; never before it returns. */
+  /** Calls back at a run time, or as soon as possible if that is past; never synchronously. */
   at(runUs: number, act: () => void): Alarm;
 }

@@ -1,18 +1,17 @@
-/** A clock that stands still until it is told how late it is: what happens then happens in a fixed order. */
+/** A clock that advances only when stepped, so that callbacks run in a deterministic order. */
 import { US_PER_MS } from "../../../sim/base/units.ts";
 import type { Alarm, Clock } from "./clock.ts";
 
 const PER_MILLION = 1e6;
 
-/** What makes one node's clock differ from another's. */
 export interface SteppedClockOptions {
   /** ms since the Unix epoch at run time 0. */
   readonly epochMs: number;
-  /** By how much it runs fast (or, negative, slow), parts per million. */
+  /** Positive if the clock runs fast. */
   readonly driftPpm: number;
 }
 
-/** An instant that is past, or none. */
+/** Thrown for a step to a past or invalid instant. */
 export class StepError extends Error {
   override readonly name = "StepError";
 }
@@ -24,7 +23,7 @@ interface Entry extends Alarm {
 
 export class SteppedClock implements Clock {
   readonly #options: SteppedClockOptions;
-  /** Earliest first; of two due at once, the one that was asked for first. */
+  /** Earliest first; ties in scheduling order. */
   readonly #entries: Entry[] = [];
   #nowUs = 0;
 
@@ -57,14 +56,14 @@ export class SteppedClock implements Clock {
     return entry;
   }
 
-  /** When the next thing is due, µs of the run; undefined where nothing is. */
+  /** Run time of the next timer, if any. */
   get nextUs(): number | undefined {
     return this.#entries[0]?.atUs;
   }
 
   /**
-   * Lets time pass: everything due up to and at `runUs` happens, each at its own instant, what it asks for included.
-   * @throws StepError where that instant is past, or no whole number
+   * Runs all timers due up to and including `runUs`, each at its own instant, including newly scheduled ones.
+   * @throws StepError if the instant is past or not an integer
    */
   stepTo(runUs: number): void {
     if (!(Number.isSafeInteger(runUs) && runUs >= this.#nowUs))

@@ -1,15 +1,15 @@
-/** The machine's clock. */
+/** The machine's real-time clock. */
 import { US_PER_MS } from "../../../sim/base/units.ts";
 import type { Alarm, Clock } from "./clock.ts";
 
-/** Longest delay that the machine's timers know, ms (32 bits, signed). */
+/** The limit of setTimeout (signed 32 bits). */
 const DELAY_MAX_MS = 2_147_483_647;
 
-/** It runs on while the clock of the machine is set: it counts from the process's start. */
+/** Monotonic: unaffected by changes to the system time. */
 export class WallClock implements Clock {
   #startUs = nowUs();
 
-  /** The run begins now: run time is zero. Until this is called it counts from when the clock was made. */
+  /** Resets run time to zero. Until then it counts from construction. */
   begin(): void {
     this.#startUs = nowUs();
   }
@@ -39,7 +39,7 @@ function nowUs(): number {
   return Math.floor((performance.timeOrigin + performance.now()) * US_PER_MS);
 }
 
-/** A delay beyond the machine's longest is waited for in pieces; one of nothing is over before any other. */
+/** Splits delays beyond the setTimeout limit; a zero delay uses setImmediate. */
 class WallAlarm implements Alarm {
   #timer: NodeJS.Timeout | undefined;
   #immediate: NodeJS.Immediate | undefined;

@@ -1,31 +1,34 @@
-/** How a node's messages leave its mesh for a published program. */
+/** Types for exchanging messages with the published reference programs. */
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
 import { type Capabilities, spaceName } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import type { SemanticEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import { VectorError } from "../../../sim/protocol/resonance/vector/packing.ts";
 import { FrameError } from "../../../sim/protocol/resonance/vframe/frame-error.ts";
 
-/** Of a protocol whose messages are semantic events. */
+/** For a protocol whose messages are semantic events. */
 export interface EventOutlet {
   readonly kind: "events";
-  /** The space that the mesh's vectors are in. */
+  /** The embedding space of the mesh's vectors. */
   readonly space: Capabilities;
-  /** The components of an event's vector. @throws VectorError */
+  /**
+   * Decodes an event's vector.
+   * @throws VectorError
+   */
   readonly vectorOf: (event: SemanticEvent) => ArrayLike<number>;
 }
 
-/** How published programs are told what a protocol says. */
+/** How a protocol's messages are translated for the reference programs. */
 export type Outlet =
   | EventOutlet
-  /** Its messages are V-Frames: UDP programs read them as they are. */
+  /** Its messages are V-Frames, which the UDP programs read unchanged. */
   | { readonly kind: "frames"; readonly space: Capabilities };
 
-/** The space of a node's events in words, where it has one. */
+/** Returns the name of a node's embedding space, if it has one. */
 export function eventSpaceOf(outlet: Outlet | undefined): string | undefined {
   return outlet?.kind === "events" ? spaceName(outlet.space) : undefined;
 }
 
-/** The bytes that `write` gives, or why there are none. */
+/** Returns the bytes from `write`, or the reason why encoding failed. */
 export function bytesOrFault(write: () => Uint8Array): Uint8Array | "too-long" | "untranslatable" {
   try {
     return write();

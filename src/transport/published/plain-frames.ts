@@ -1,5 +1,5 @@
 /**
- * V-Frames as the published UDP programs write and read them: one a datagram, without an envelope.
+ * Interoperation with the published UDP programs: one V-Frame per datagram, without an envelope.
  * Source: ryssroad/resonant.layer-chan.tun, python/send_think.py, python/recv_think.py and specs/capability_handshake.md.
  */
 import { unless } from "../../../sim/base/errors.ts";
@@ -27,7 +27,7 @@ import { f16Slice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 import type { Heard } from "./heard.ts";
 import type { EventOutlet, Outlet } from "./outlet.ts";
 
-/** The space that the published programs name. A gateway hands their vectors on as they are, so it can live there too. */
+/** The reference programs' embedding space. A gateway forwards their vectors unchanged, so it can adopt it. */
 export const PUBLISHED: Capabilities = {
   protocols: [1],
   dModel: 4096,
@@ -40,15 +40,15 @@ export const PUBLISHED: Capabilities = {
   align: false,
 };
 
-/** What a datagram says, and the datagram that answers it. */
+/** A received message and the reply to send. */
 export interface Exchange {
   readonly heard: Heard;
   readonly answer?: Uint8Array;
 }
 
 /**
- * What a published sender says with a datagram; undefined where none would have written it.
- * @param name of the sender, where it is known; else it goes by the number of its stream, which the published programs print
+ * Parses a reference sender's datagram; `undefined` if it is not one.
+ * @param name the sender's name; defaults to its stream id, which the reference programs print
  */
 export function exchangeOver(datagram: Uint8Array, name: string | undefined): Exchange | undefined {
   return unless([FrameError, HandshakeError], () => {
@@ -64,12 +64,12 @@ export function exchangeOver(datagram: Uint8Array, name: string | undefined): Ex
     if (message.kind !== "think" && message.kind !== "cache") return undefined;
     if (spaceHash32 === PUBLISHED.spaceHash32)
       return { heard: { kind: "state", source, timestampMs: undefined, label: undefined } };
-    // A state names its space by the hash alone.
+    // A state identifies its space only by hash.
     return refusal({ ...spaceMismatch(PUBLISHED, PUBLISHED), got: hex(spaceHash32, 4) }, source, streamId);
   });
 }
 
-/** Its ping says nothing of the sender: then both have the same space. One of ours may say more. */
+/** A reference ping carries no offer, so assume the same space. Ours may carry one. */
 function answerTo(document: JsonObject, source: string, streamId: number): Exchange | undefined {
   const ping = readHandshake(document);
   if (ping?.kind !== "ping") return undefined;
@@ -83,7 +83,7 @@ function refusal(why: Refusal, source: string, streamId: number): Exchange {
   return { heard, answer: syncFrame(errorDocument(why), streamId) };
 }
 
-/** As in the specification's example, an answer is number 0 of the stream that asked. */
+/** As in the specification's example, a reply is frame 0 of the requesting stream. */
 function syncFrame(document: JsonObject, streamId: number): Uint8Array {
   return plainFrame(sync(document), PUBLISHED, streamId, 0n);
 }
@@ -92,27 +92,30 @@ function plainFrame(message: Message, { spaceHash32 }: Capabilities, streamId: n
   return encodeFrame({ ...message, streamId, frameSeq, spaceHash32, modality: MODALITY.text });
 }
 
-/** The question that a published sender begins with. @param timestampMs since the Unix epoch */
+/**
+ * Builds the ping that opens a session.
+ * @param timestampMs since the Unix epoch
+ */
 export function pingFrame({ space }: EventOutlet, streamId: number, timestampMs: number): Uint8Array {
   const document = { method: "ping", ts: Math.floor(timestampMs / 1000) };
   return plainFrame(sync(document), space, streamId, 0n);
 }
 
 /**
- * An event of the mesh as a published receiver reads it: a row of halves.
- * @throws EventError, VectorError or FrameError where the frame is no such event
+ * Translates a mesh event to a Think frame with one row of float16.
+ * @throws EventError, VectorError or FrameError if the frame is not a valid event
  */
 export function thinkFrame(frame: Uint8Array, outlet: EventOutlet, streamId: number, frameSeq: bigint): Uint8Array {
   const vector = outlet.vectorOf(decodeEvent(frame));
   return plainFrame(think(f16Slice(vector, [1, vector.length])), outlet.space, streamId, frameSeq);
 }
 
-/** Tells a neighbour that its vectors mean something else here. */
+/** Builds the error frame for an embedding space mismatch. */
 export function refusalFrame(own: string, theirs: string, streamId: number): Uint8Array {
   return syncFrame(errorDocument({ ...spaceMismatch(PUBLISHED, PUBLISHED), expected: own, got: theirs }), streamId);
 }
 
-/** What a receiver answers; undefined where it is no answer. */
+/** Parses a receiver's handshake reply; `undefined` if it is not one. */
 export function answerIn(datagram: Uint8Array, { space }: Outlet, source: string): Heard | undefined {
   return unless([FrameError, HandshakeError], () => {
     const message = readMessage(decodeFrame(datagram));

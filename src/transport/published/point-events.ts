@@ -1,5 +1,5 @@
 /**
- * States as the published TCP programs write and read them: point events in the same framing as ours.
+ * Interoperation with the published TCP programs: point events, in the same framing as ours.
  * Source: nick-yudin/resonance-protocol, reference_impl/python/basic/sender.py and receiver.py.
  */
 import { unless } from "../../../sim/base/errors.ts";
@@ -10,7 +10,10 @@ import { decodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 import type { Heard } from "./heard.ts";
 import type { EventOutlet } from "./outlet.ts";
 
-/** An event of the mesh as a published receiver reads it. @throws EventError, VectorError where the frame is no such event */
+/**
+ * Translates a mesh event to a point event.
+ * @throws EventError, VectorError if the frame is not a valid event
+ */
 export function asPointEvent(frame: Uint8Array, { vectorOf }: EventOutlet): Uint8Array {
   const event = decodeEvent(frame);
   return encodePointEvent({
@@ -21,10 +24,7 @@ export function asPointEvent(frame: Uint8Array, { vectorOf }: EventOutlet): Uint
   });
 }
 
-/**
- * The state in a message, or undefined where a published sender would not have written it. Both kinds of event use the same
- * field numbers: one of ours gives itself away by its dimensions.
- */
+/** Parses a reference sender's state; `undefined` if it is not one. Our events use the same field numbers, but set `dimensions`. */
 export function pointStateIn(message: Uint8Array): Heard | undefined {
   return unless([EventError], () => {
     const { sourceId, createdAtS, embedding, debugLabel } = decodePointEvent(message);

@@ -1,6 +1,6 @@
 /**
- * Published receivers read and never answer. A session of V-Frames waits for two answers, which are given here in their place:
- * what the other side can (all that was asked for) and, at the end of a stream, that it came.
+ * Reference receivers never reply, but a V-Frame session waits for a capability reply and a final ACK. Both are synthesised locally,
+ * granting everything requested.
  */
 import { negotiate } from "../../../sim/protocol/resonance/handshake/capabilities.ts";
 import { capabilityDocument, readHandshake } from "../../../sim/protocol/resonance/handshake/documents.ts";
@@ -10,7 +10,7 @@ import { readMessage, sync } from "../../../sim/protocol/resonance/vframe/messag
 import { ackDocument } from "../../../sim/protocol/resonance/vstream/control.ts";
 import { FEEDBACK_BASE } from "../../../sim/protocol/resonance/vstream/numbering.ts";
 
-/** The answer to a frame that this node sent; undefined where none is awaited. */
+/** Returns the reply that a sent frame awaits, if any. */
 export function answerInPlace(sent: Uint8Array): Uint8Array | undefined {
   const frame = decodeFrame(sent);
   const message = readMessage(frame);

@@ -1,4 +1,4 @@
-/** One TCP connection between neighbours, or with a published program: length-prefixed messages, an introduction first. */
+/** A TCP connection to a neighbour or a reference program: length-prefixed messages, starting with an introduction. */
 
 import type { Socket } from "node:net";
 import { unless } from "../../../sim/base/errors.ts";
@@ -9,23 +9,23 @@ import type { Heard } from "../published/heard.ts";
 import { pointStateIn } from "../published/point-events.ts";
 import { type Introduced, introducedIn } from "./introduction.ts";
 
-/** Bytes that may wait in a socket before frames are dropped: own choice, sixteen of the longest. */
+/** Frames are dropped beyond this. Our choice: sixteen maximum-size frames. */
 const WAITING_BYTES_MAX = 1_048_576;
-/** Who has not said its name by then is not waited for: own choice. */
+/** Our choice. */
 const INTRODUCTION_MS = 10_000;
 
 export interface ConnectionListener {
-  /** The other end said its name. Whether it is welcome. */
+  /** The peer has identified itself. Returns whether to accept it. */
   introduced(other: Introduced): boolean;
   frame(frame: Uint8Array): void;
-  /** A published sender said something. Whether it is welcome. */
+  /** A reference sender's message arrived. Returns whether to accept it. */
   published(heard: Heard, bytes: number): boolean;
   refused(fault: LinkFault): void;
-  /** It is over, whoever ended it. Told once. */
+  /** Called once, whichever side closed. */
   closed(): void;
 }
 
-/** Who is at the other end: one that calls here and is still to say what it is, one that was called, or a published receiver. */
+/** The peer: an unidentified incoming caller, a neighbour that we dialled, or a reference receiver. */
 export type OtherEnd = "caller" | "called" | { readonly publishedReceiver: string };
 
 export class Connection {
@@ -34,13 +34,13 @@ export class Connection {
   readonly #listener: ConnectionListener;
   readonly #parser = new StreamParser();
   readonly #patience: NodeJS.Timeout;
-  /** A called node names itself only after its caller has: a published sender never reads. */
+  /** An accepting node introduces itself only after the caller has, since a reference sender never reads. */
   readonly #isCalled: boolean;
   #speaker: "unknown" | "neighbour" | "published" = "unknown";
 
   /**
-   * @param socket connected, or about to be
-   * @param introduction of this node
+   * @param socket connected or connecting
+   * @param introduction this node's
    */
   constructor(socket: Socket, introduction: Uint8Array, otherEnd: OtherEnd, listener: ConnectionListener) {
     this.#socket = socket;
@@ -51,7 +51,7 @@ export class Connection {
     socket.setNoDelay(true);
     socket.setKeepAlive(true);
     socket.on("data", (bytes) => this.#take(bytes));
-    // "close" follows, and says all that matters.
+    // Handled by the "close" event that follows.
     socket.on("error", () => {});
     socket.on("close", () => {
       clearTimeout(this.#patience);
@@ -59,13 +59,13 @@ export class Connection {
     });
     if (otherEnd === "called") this.#introduce();
     else if (otherEnd !== "caller") {
-      // It never says a word.
+      // A reference receiver never sends.
       const { publishedReceiver } = otherEnd;
       socket.once("connect", () => this.#know({ name: publishedReceiver, space: undefined }));
     }
   }
 
-  /** Whether both ends know each other, and a frame can be sent. */
+  /** Whether the handshake is complete and frames can be sent. */
   get isOpen(): boolean {
     return this.#speaker === "neighbour" && this.#socket.writable;
   }
@@ -93,7 +93,7 @@ export class Connection {
     }
   }
 
-  /** Neighbours begin with their names, published senders with a state: they know nothing else. */
+  /** Neighbours start with an introduction, reference senders with a state. */
   #meet(message: Uint8Array): void {
     const other = this.#speaker === "unknown" ? introducedIn(message) : undefined;
     const heard = other === undefined && this.#isCalled ? pointStateIn(message) : undefined;

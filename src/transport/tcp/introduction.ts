@@ -1,23 +1,26 @@
 /**
- * Who speaks on a connection: the first message, both ways, is an event that names its node and says nothing else. To
- * those who know of no introductions it is an event with an empty vector.
+ * An introduction is the first message in each direction: an event with only the node's name and space. Other programs see an event with an
+ * empty vector.
  */
 import { unless } from "../../../sim/base/errors.ts";
 import { EventError } from "../../../sim/protocol/mesh/event-error.ts";
 import { decodeEvent, encodeEvent } from "../../../sim/protocol/resonance/semantic-event.ts";
 
-/** Who a node is, and the embedding space of its events in words; without one where it has none, or does not say so. */
+/** A node's name and, if announced, the name of its embedding space. */
 export interface Introduced {
   readonly name: string;
   readonly space: string | undefined;
 }
 
-/** The event by which a node says its name. @throws EventError where the name is empty or no well-formed text */
+/**
+ * Encodes an introduction.
+ * @throws EventError if the name is empty or not well-formed Unicode
+ */
 export function introduction(name: string, space = ""): Uint8Array {
   return encodeEvent({ nodeId: name, timestampMs: 0, vector: new Uint8Array(0), dimensions: 0, ttl: 0, label: space });
 }
 
-/** Who introduces itself, or undefined where these bytes are no introduction. */
+/** Parses an introduction; `undefined` if the message is not one. */
 export function introducedIn(message: Uint8Array): Introduced | undefined {
   return unless([EventError], () => {
     const { nodeId: name, vector, dimensions, ttl, label } = decodeEvent(message);

@@ -1,6 +1,6 @@
 /**
- * Links over TCP: one connection for each pair of neighbours. The one of lower address opens it, and opens it again, with
- * pauses that double, when it breaks; the other waits to be called.
+ * Links over TCP, one connection per pair of neighbours. The node with the lower address connects, and reconnects with exponential
+ * back-off.
  */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import type { Address } from "../../../sim/host.ts";
@@ -19,16 +19,15 @@ import type { Endpoint } from "../socket-address.ts";
 import { Connection, type ConnectionListener, type OtherEnd } from "./connection.ts";
 import { type Introduced, introduction } from "./introduction.ts";
 
-/** The pause before a broken connection is tried again, ms: the first and the longest. Own choices. */
+/** Initial and maximum back-off. Our choices. */
 export const RECONNECT_MS = { first: 100, longest: 10_000 } as const;
-/** Callers who have not said who they are, beside the neighbours: own choice. */
+/** Connections allowed in addition to the neighbours'. Our choice. */
 const STRANGERS_MAX = 16;
-/** Frames that wait for a link that does not stand; the oldest makes room for one more. Own choice: a minute of one a second. */
+/** Per link that is down; the oldest is dropped. Our choice: a minute at one frame per second. */
 const WAITING_MAX = 60;
-/** How a server of both families writes IPv4 addresses (RFC 4291, clause 2.5.5.2). */
+/** IPv4-mapped addresses of a dual-stack server (RFC 4291, clause 2.5.5.2). */
 const IPV4_IN_IPV6 = /^::ffff:/i;
 
-/** This node, as its peers know it. */
 export type TcpOptions = PublishedOptions & Peer;
 
 interface Line {
@@ -37,7 +36,7 @@ interface Line {
   /** Oldest first. */
   readonly waiting: Uint8Array[];
   pauseMs: number;
-  /** When it was opened last, ms of the process. */
+  /** When it was last opened, by performance.now(). */
   openedMs: number;
   redial: NodeJS.Timeout | undefined;
 }
@@ -64,7 +63,7 @@ export class TcpLinks implements Links {
     server.on("connection", (socket) => {
       this.#attach(socket, "caller");
     });
-    // A call that could not be taken (too many open files) is made again by the caller.
+    // After a failed accept (too many open files), the caller retries.
     server.on("error", () => {});
   }
 
@@ -91,7 +90,7 @@ export class TcpLinks implements Links {
     this.#server.maxConnections = STRANGERS_MAX + 2 * peers.length;
     for (const peer of peers) {
       this.#machines.add(peer.endpoint.ip);
-      // A published program without a port only calls, and is never called.
+      // A reference program without a port only connects to us.
       if (peer.endpoint.port === 0) continue;
       const line: Line = {
         ...{ peer, connection: undefined, waiting: [] },
@@ -135,7 +134,7 @@ export class TcpLinks implements Links {
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
-  /** Published receivers wait to be called. */
+  /** Whether this node dials. Reference receivers never do. */
   #calls({ address, endpoint }: Peer): boolean {
     return endpoint.isPublished === true || this.#options.address < address;
   }
@@ -146,7 +145,7 @@ export class TcpLinks implements Links {
     this.#attach(connect({ host: ip, port }), otherEnd, line);
   }
 
-  /** @param called the line that this node opens itself; left out: somebody calls */
+  /** @param called the link, for an outgoing connection */
   #attach(socket: Socket, otherEnd: OtherEnd, called?: Line): void {
     let line: Line | undefined;
     const reactions: ConnectionListener = {
@@ -179,7 +178,7 @@ export class TcpLinks implements Links {
     this.#connections.add(connection);
   }
 
-  /** Whether the other end's events mean something else; then people hear of it. */
+  /** Checks for an embedding space mismatch, and reports it. */
   #isElsewhere({ name, space: theirs }: Introduced): boolean {
     const own = eventSpaceOf(this.#options.outlet);
     if (own === undefined || theirs === undefined || own === theirs) return false;
@@ -187,14 +186,14 @@ export class TcpLinks implements Links {
     return true;
   }
 
-  /** The line to who says this name: the one that was called, or one that is to call here. */
+  /** Finds the link for a peer name: the one dialled, or one that is expected to dial us. */
   #lineOf(name: string, called: Line | undefined): Line | undefined {
     if (called !== undefined) return called.peer.name === name ? called : undefined;
     for (const line of this.#lines.values()) if (line.peer.name === name && !this.#calls(line.peer)) return line;
     return undefined;
   }
 
-  /** A neighbour that calls anew has started anew: what there was before is dead. */
+  /** A new connection means that the neighbour restarted, so close the old one. */
   #takes(line: Line, connection: Connection): void {
     const before = line.connection;
     line.connection = connection;
@@ -209,7 +208,7 @@ export class TcpLinks implements Links {
     const wasInUse = line.connection === connection;
     if (wasInUse) line.connection = undefined;
     if (this.#calls(line.peer)) {
-      // One that broke at once may do so again: only what has lasted is tried again soon.
+      // Reset the back-off only after a connection that lasted.
       if (wasInUse && performance.now() - line.openedMs > RECONNECT_MS.longest) line.pauseMs = RECONNECT_MS.first;
       line.redial = setTimeout(() => this.#dial(line), line.pauseMs);
       line.pauseMs = Math.min(2 * line.pauseMs, RECONNECT_MS.longest);

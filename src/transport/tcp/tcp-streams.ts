@@ -1,26 +1,25 @@
-/** Byte streams over the operating system's TCP: opened to the gateway's service, or accepted as the gateway. */
+/** Byte streams over the operating system's TCP, opened to the gateway or accepted as the gateway. */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import type { ProtocolNode, StreamClosure, StreamId } from "../../../sim/host.ts";
 import { listening } from "../links.ts";
 import { textOf } from "../socket-address.ts";
 
-/** Where streams are opened to: the gateway's machine, and its port where it differs from the protocol's. */
+/** The gateway's host, and its port if it differs from the protocol's. */
 export interface StreamTarget {
   readonly hostname: string;
   readonly port?: number;
 }
 
-/** Told of everything that streams do. */
 export type StreamReactions = Pick<
   ProtocolNode,
   "onStreamOpen" | "onStreamData" | "onStreamWritable" | "onStreamClosed"
 >;
 
-/** Bytes that may wait in a socket before it counts as full. */
+/** Send buffer limit per socket. */
 const SOCKET_BUFFER_BYTES = 65_536;
 
 export class TcpStreams {
-  /** Bytes that sockets accepted, and bytes that came, over all streams. */
+  /** Totals over all streams. */
   bytesSent = 0;
   bytesReceived = 0;
   readonly #reactions: StreamReactions;
@@ -28,11 +27,11 @@ export class TcpStreams {
   readonly #unanswered: (at: string) => void;
   readonly #sockets = new Map<StreamId, Socket>();
   #servers: Server[] = [];
-  /** Sockets of peers that came before the node was up; `undefined` from then on. */
+  /** Connections accepted before the node booted; `undefined` afterwards. */
   #early: Socket[] | undefined = [];
   #lastStream = 0;
 
-  /** @param unanswered told of the gateway's address whenever nobody takes a stream there */
+  /** @param unanswered called with the gateway's address when a connection attempt fails */
   constructor(
     reactions: StreamReactions,
     target: StreamTarget = { hostname: "127.0.0.1" },
@@ -43,7 +42,7 @@ export class TcpStreams {
     this.#unanswered = unanswered;
   }
 
-  /** The node is up: nodes that waited for it are reported to it, and so are all others at once. */
+  /** Passes waiting and future connections to the node. */
   serve(): void {
     const early = this.#early ?? [];
     this.#early = undefined;
@@ -51,18 +50,18 @@ export class TcpStreams {
   }
 
   /**
-   * Accepts streams, as a gateway does. Peers wait until {@link serve}.
-   * @returns the port that is listened on (of use where 0 was asked for)
+   * Listens as a gateway. Connections wait until {@link serve}.
+   * @returns the actual port
    * @throws ListenError
    */
   async listen(port: number, hostname: string): Promise<number> {
     const server = createServer({ pauseOnConnect: true }, (socket) => {
       if (this.#early === undefined) this.#accept(socket);
-      // Without a listener, a peer that breaks off would end the process.
+      // Without a listener, a reset would crash the process.
       else this.#early.push(socket.on("error", () => {}));
     });
     this.#servers.push(server);
-    // A call that could not be taken is made again by the caller.
+    // After a failed accept, the caller retries.
     server.on("error", () => {});
     await listening(server.listen(port, hostname), { carriage: "tcp", ip: hostname, port });
     return (server.address() as AddressInfo).port;
@@ -81,12 +80,12 @@ export class TcpStreams {
     return stream;
   }
 
-  /** @returns how many bytes were accepted */
+  /** @returns the number of bytes accepted */
   write(stream: StreamId, bytes: Uint8Array): number {
     const socket = this.#sockets.get(stream);
     if (socket === undefined || !socket.writable) return 0;
     const accepted = Math.min(bytes.length, Math.max(0, SOCKET_BUFFER_BYTES - socket.writableLength));
-    // A copy: the socket may hold the bytes for longer than their owner leaves them alone.
+    // Copy, since the caller may reuse its buffer.
     if (accepted > 0) socket.write(bytes.slice(0, accepted));
     this.bytesSent += accepted;
     return accepted;
@@ -98,7 +97,7 @@ export class TcpStreams {
     socket?.end();
   }
 
-  /** Ends all streams and servers. Nothing is told any more. */
+  /** Closes all streams and servers; no callbacks follow. */
   async stop(): Promise<void> {
     for (const socket of [...this.#sockets.values(), ...(this.#early ?? [])]) socket.destroy();
     this.#sockets.clear();

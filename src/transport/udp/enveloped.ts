@@ -1,6 +1,6 @@
 /**
- * Frames of a mesh in V-Frames, one a datagram: a Sync with a document that says so and the frame behind it, since a
- * mesh's messages are no latent states. The stream is the sender's address; the CRC tells what was damaged on its way.
+ * Wraps each mesh frame in one V-Frame datagram. Mesh frames are not latent states, so they travel as the attachment of a Sync. The stream
+ * id is the sender's address, and the CRC detects corruption.
  */
 import { decodeFrame } from "../../../sim/protocol/resonance/vframe/decode.ts";
 import { encodeFrame } from "../../../sim/protocol/resonance/vframe/encode.ts";
@@ -9,25 +9,27 @@ import { FRAME_BYTES_MAX, MODALITY } from "../../../sim/protocol/resonance/vfram
 import { readMessage, sync } from "../../../sim/protocol/resonance/vframe/message.ts";
 import { byteSlice } from "../../../sim/protocol/resonance/vframe/tensor.ts";
 
-/** The method of a Sync that carries a frame of the mesh; `x-`: an extension. */
+/** The Sync method; `x-` marks an extension. */
 const METHOD = "x-mesh";
-/** What a datagram can carry over IPv4: 65,535 less the headers of IP and UDP (RFC 768, RFC 791). */
+/** Maximum UDP payload over IPv4: 65,535 less the IP and UDP headers (RFC 768, RFC 791). */
 export const DATAGRAM_BYTES_MAX = Math.min(FRAME_BYTES_MAX, 65_507);
 
-/** A frame of a mesh, and how it came. */
 export interface Enveloped {
   readonly frame: Uint8Array;
   /** The sender's address. */
   readonly sender: number;
-  /** The frame's number among those of this sender on this link. */
+  /** Sequence number per sender and link. */
   readonly number: bigint;
-  /** Of the network, so that two networks on one machine do not mix. */
+  /** Network identifier, which keeps two networks on one machine apart. */
   readonly space: number;
-  /** The embedding space of the sender's events in words, where it has one. */
+  /** Name of the sender's embedding space, if any. */
   readonly spaceName?: string | undefined;
 }
 
-/** The datagram. @throws FrameError `too-long`, or `out-of-range` where a number does not fit its field */
+/**
+ * Encodes a datagram.
+ * @throws FrameError `too-long`, or `out-of-range` if a number does not fit its field
+ */
 export function envelope({ frame, sender, number, space, spaceName }: Enveloped): Uint8Array {
   const datagram = encodeFrame({
     ...sync({ method: METHOD, ...(spaceName !== undefined && { space: spaceName }) }, [byteSlice(frame)]),
@@ -41,7 +43,10 @@ export function envelope({ frame, sender, number, space, spaceName }: Enveloped)
   return datagram;
 }
 
-/** What a datagram carries, the frame in an array of its own. @throws FrameError and nothing else */
+/**
+ * Decodes a datagram, copying the frame.
+ * @throws FrameError only
+ */
 export function opened(datagram: Uint8Array): Enveloped {
   const { streamId, frameSeq, spaceHash32, ...rest } = decodeFrame(datagram);
   const message = readMessage(rest);

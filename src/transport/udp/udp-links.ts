@@ -1,4 +1,4 @@
-/** Links over UDP: one socket a node; a neighbour is known by the address that it sends from. */
+/** Links over UDP, with one socket per node. A neighbour is identified by its source address. */
 
 import { createSocket, type Socket } from "node:dgram";
 import { isIPv6 } from "node:net";
@@ -21,20 +21,20 @@ import { answerInPlace } from "../published/silent-receiver.ts";
 import { type Endpoint, textOf } from "../socket-address.ts";
 import { DATAGRAM_BYTES_MAX, type Enveloped, envelope, opened } from "./enveloped.ts";
 
-/** Bytes that may wait in the socket before frames are dropped: own choice, a burst of a few hundred large frames. */
+/** Frames are dropped beyond this. Our choice: a burst of a few hundred large frames. */
 const WAITING_BYTES_MAX = 4_194_304;
 
 export interface UdpOptions extends PublishedOptions {
   readonly endpoint: Endpoint;
-  /** This node's own address. */
+  /** This node's mesh address. */
   readonly address: Address;
-  /** What tells this network from others: 32 bits. */
+  /** 32-bit network identifier. */
   readonly space: number;
 }
 
 export class UdpLinks implements Links {
   readonly counts = noCounts();
-  /** Datagrams need no link. */
+  /** UDP has no connections to wait for. */
   readonly unsent = 0;
   readonly endpoint: Endpoint;
   readonly #socket: Socket;
@@ -42,7 +42,7 @@ export class UdpLinks implements Links {
   readonly #listener: LinkListener;
   readonly #peers = new Map<Address, Peer & { sent: bigint }>();
   readonly #byEndpoint = new Map<string, Address>();
-  /** IP addresses of peers: published senders call from any port. */
+  /** IP addresses of peers; reference senders use any port. */
   readonly #machines = new Set<string>();
   #isStopped = false;
 
@@ -52,7 +52,7 @@ export class UdpLinks implements Links {
     this.#options = options;
     this.#listener = listener;
     socket.on("message", (datagram, { address: ip, port }) => this.#arrived(datagram, ip, port));
-    // What the system says of an earlier datagram (nobody listens there) is no fault of this socket.
+    // Ignore errors about earlier datagrams, such as port unreachable.
     socket.on("error", () => {});
   }
 
@@ -89,7 +89,7 @@ export class UdpLinks implements Links {
     if (datagram.length > DATAGRAM_BYTES_MAX) return "too-long";
     peer.sent++;
     this.#post(datagram, peer.endpoint, peer.endpoint.isPublished === true ? datagram.length : frame.length);
-    // What was sent as it is went to a published receiver, which answers nothing.
+    // An unwrapped frame went to a reference receiver, which never replies.
     const answer = datagram === frame ? answerInPlace(frame) : undefined;
     if (answer !== undefined) setImmediate(() => this.#isStopped || this.#listener.frame(answer, to));
     return "sent";
@@ -101,21 +101,21 @@ export class UdpLinks implements Links {
     return new Promise((resolve) => this.#socket.close(() => resolve()));
   }
 
-  /** @throws FrameError, EventError or VectorError where the peer has no such datagram */
+  /** @throws FrameError, EventError or VectorError if the frame cannot be encoded for this peer */
   #datagram(frame: Uint8Array, { endpoint, sent }: Peer & { sent: bigint }): Uint8Array {
     const { address, space, outlet } = this.#options;
     if (endpoint.isPublished !== true || outlet === undefined)
       return envelope({ frame, sender: address, number: sent, space, spaceName: eventSpaceOf(outlet) });
     if (outlet.kind === "frames") return frame;
-    // The greeting, which nobody has to answer, was number 0.
+    // Frame 0 is the ping, which needs no reply.
     const state = thinkFrame(frame, outlet, address, sent + 1n);
     if (sent === 0n) this.#post(pingFrame(outlet, address, decodeEvent(frame).timestampMs), endpoint);
     return state;
   }
 
   /**
-   * An error here loses a datagram, as networks do without a word.
-   * @param frameBytes of the frame in it; left out: the datagram is the frame
+   * A send error is treated as packet loss.
+   * @param frameBytes size of the enclosed frame
    */
   #post(datagram: Uint8Array, { port, ip }: Pick<Endpoint, "port" | "ip">, frameBytes = datagram.length): void {
     this.counts.framesSent++;
@@ -139,7 +139,7 @@ export class UdpLinks implements Links {
     }
   }
 
-  /** Another network, or the same one with another encoder: then both sides hear of it. */
+  /** Another network is rejected; another embedding space is reported to both sides. */
   #refuse({ spaceName: theirs }: Enveloped, { name, endpoint }: Peer): void {
     const own = eventSpaceOf(this.#options.outlet);
     if (own === undefined || theirs === undefined || own === theirs) this.#listener.refused("stranger");
@@ -149,7 +149,10 @@ export class UdpLinks implements Links {
     }
   }
 
-  /** What is no letter: @returns whether it is a peer's answer, or from a published program that may say it */
+  /**
+   * Handles a datagram without an envelope.
+   * @returns whether it was a peer's reply or an accepted reference message
+   */
   #hearPublished(datagram: Uint8Array, from: Address | undefined, at: Pick<Endpoint, "port" | "ip">): boolean {
     const { isGateway, outlet } = this.#options;
     const peer = from === undefined ? undefined : this.#peers.get(from);

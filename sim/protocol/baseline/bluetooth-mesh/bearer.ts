@@ -1,23 +1,22 @@
 /**
- * Messages that wait to be advertised, one after another, each several times.
- * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/adv_legacy.c (commit 02c0dae): since Bluetooth 5.0 events are 20 ms apart at least, and
- * the first can come later by an interval. A message holds the advertiser for as long as its events can take at most.
- * That first delay also stands for the "small random delay" that the Mesh Profile recommends to relays (3.4.6.3); Zephyr adds none.
+ * Bluetooth mesh advertising bearer: a FIFO queue that advertises each message several times.
+ * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/adv_legacy.c (commit 02c0dae). Since Bluetooth 5.0, events are at least 20 ms
+ * apart, and the first may be delayed by one interval. A message occupies the advertiser for its worst-case duration. The initial delay
+ * also models the "small random delay" that the Mesh Profile recommends for relays (3.4.6.3); Zephyr adds none.
  */
 import type { Address, Host, PlainData } from "../../../host.ts";
 
-/** How a message goes out. */
 export interface Transmit {
-  /** So often in all. */
+  /** Total transmissions. */
   readonly times: number;
-  /** From one time to the next, µs; up to {@link RANDOM_US} come on top. */
+  /** Time between transmissions, µs, plus up to {@link ADV_DELAY_MAX_US}. */
   readonly interval: number;
 }
 
 export interface Advertiser {
-  /** The most messages that can wait, the one in course included. */
+  /** Queue capacity, including the message being sent. */
   readonly buffers: number;
-  /** What it takes to start each, µs. */
+  /** Processing delay before each message, µs. */
   readonly processing?: number | undefined;
 }
 
@@ -28,12 +27,12 @@ const RANDOM_US = 10_000;
 
 interface Waiting {
   readonly frame: Uint8Array;
-  /** Left out: all. */
+  /** Omitted for broadcast. */
   readonly to?: Address;
   readonly isRelayed: boolean;
   readonly intervalUs: number;
   readonly left: number;
-  /** For how long it still holds the advertiser once the timer is due, µs. */
+  /** Remaining advertiser occupancy after the timer expires, µs. */
   readonly heldUs: number;
 }
 
@@ -50,12 +49,14 @@ export class Bearer {
     this.#waiting = [...((state as unknown as readonly Waiting[] | undefined) ?? [])];
   }
 
-  /** The node boots. */
   start(): void {
     if (this.#waiting.length > 0) this.#host.setTimer(BEARER_TIMER, 0);
   }
 
-  /** Returns false where no buffer is free. @param to left out: all */
+  /**
+   * Queues a frame; returns false if no buffer is free.
+   * @param to omit to broadcast
+   */
   add(frame: Uint8Array, { times, interval }: Transmit, isRelayed: boolean, to?: Address): boolean {
     if (this.#waiting.length >= this.#buffers) return false;
     const intervalUs = Math.max(SHORTEST_INTERVAL_US, interval);
@@ -65,7 +66,7 @@ export class Bearer {
     return true;
   }
 
-  /** It is time for the next event, or for the next message. Returns the frame that goes out, if one does. */
+  /** Runs the next advertising event or starts the next message. Returns the frame sent, if any. */
   onTimer(): Uint8Array | undefined {
     const [first] = this.#waiting;
     if (first === undefined) return undefined;

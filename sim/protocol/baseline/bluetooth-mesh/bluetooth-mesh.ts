@@ -1,4 +1,4 @@
-/** Bluetooth mesh as a scenario names it: relays flood what nodes say in advertisements. */
+/** Bluetooth mesh protocol definition and settings: managed flooding over advertisements. */
 import { describe, setting, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_FACT, FORWARDING_FACTS } from "../../mesh/facts.ts";
@@ -11,11 +11,11 @@ import { BluetoothMeshNode, storedOf } from "./mesh-node.ts";
 import { ADDRESS_MAX, PACKET_BYTES, TTL_MAX } from "./packet.ts";
 
 const ZEPHYR = "zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/Kconfig";
-/** How many bytes of a message are time and value. */
+/** Payload bytes: time and value. */
 const READING_BYTES = 8;
 /** BT_MESH_LPN_POLL_TIMEOUT, µs. */
 const USUAL_POLL_US = 30_000_000;
-/** Friendships end where nobody asks for four days, less 100 ms (subsys/bluetooth/mesh/friend.c). */
+/** Maximum poll timeout: four days minus 100 ms (subsys/bluetooth/mesh/friend.c). */
 const LONGEST_POLL_US = 345_599_900_000;
 
 function transmit(doc: string, source: string) {
@@ -97,7 +97,7 @@ const parameters = describe({
     type: "quantity",
     dimension: "time",
     minimum: 0,
-    // A friend's answer still falls into the window in which it is awaited.
+    // Keeps a Friend's response within the receive window.
     maximum: 100_000,
     doc: "What a node's software takes before it advertises a message, at each hop. Left out: nothing, since no source states it. 23 ms is fitted to the delays that TI measured (SWRA732, table 6-2).",
     optional: true,
@@ -106,7 +106,7 @@ const parameters = describe({
 
 type Settings = Values<typeof parameters>;
 
-/** How often nodes that sleep ask for messages, µs; `undefined`: never, or there are none. */
+/** Poll interval of Low Power nodes, µs; `undefined` if none poll. */
 function pollUsOf(
   { poll }: Pick<Settings, "poll">,
   { relays, nodes, sleepingMembers = 0 }: ProtocolContext,

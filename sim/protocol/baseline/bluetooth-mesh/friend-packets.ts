@@ -1,13 +1,12 @@
 /**
- * What a node that sleeps and its friend say to each other in Bluetooth mesh, beside readings: it asks for what waits, and learns that nothing
- * does. Nothing is encrypted, but everything is as long as if it were.
+ * Friend Poll and Friend Update messages. Not encrypted, but sized as if they were.
  *
  * | size | field |
  * |---|---|
- * | 9 | as in readings ({@link file://./packet.ts}), with the control bit |
- * | 1 | opcode: 1 asks, 2 answers |
- * | 1, or 6 | a bit that changes with each answer that arrived; or flags, the network's IV index, and whether more waits |
- * | 8 | integrity code of the network |
+ * | 9 | network header as above, with the CTL bit |
+ * | 1 | opcode: 1 Poll, 2 Update |
+ * | 1 or 6 | Poll: friend sequence number (FSN); Update: flags, IV index, more data |
+ * | 8 | network MIC |
  *
  * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/lpn.c and friend.c.
  */
@@ -18,9 +17,9 @@ const POLL_BYTES = OPCODE_AT + 1 + 1 + 8;
 const UPDATE_BYTES = OPCODE_AT + 1 + 6 + 8;
 
 export interface Poll {
-  /** The address of the node that asks. */
+  /** Address of the polling node. */
   readonly from: number;
-  /** 0 or 1: the same as before where the last answer did not arrive. */
+  /** FSN, 0 or 1; unchanged if the last response was lost. */
   readonly turn: number;
 }
 
@@ -41,12 +40,12 @@ export function encodePoll({ from, turn }: Poll): Uint8Array {
   return frame;
 }
 
-/** The question in a frame, or `undefined` where there is none. */
+/** Decodes a Friend Poll; `undefined` for any other frame. */
 export function pollIn(frame: Uint8Array): Poll | undefined {
   if (!holds(frame, POLL_BYTES, POLL)) return undefined;
   return { from: (frame[5]! << 8) | frame[6]!, turn: frame[OPCODE_AT + 1]! & 1 };
 }
 
-/** Says that nothing waits. */
+/** Encodes a Friend Update, which signals an empty queue. */
 export const encodeUpdate = (): Uint8Array => encode(UPDATE_BYTES, UPDATE);
 export const isUpdate = (frame: Uint8Array): boolean => holds(frame, UPDATE_BYTES, UPDATE);

@@ -1,5 +1,5 @@
 /**
- * A node that always listens keeps messages for neighbours that sleep, and gives them one for each time they ask.
+ * Bluetooth mesh friendship. A Friend node queues messages for its Low Power neighbours and returns one per poll.
  * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/friend.c and Kconfig.
  */
 import type { Address, Host, PlainData } from "../../../host.ts";
@@ -8,25 +8,25 @@ import { encodeUpdate, type Poll } from "./friend-packets.ts";
 import { encodePacket, type MeshReading } from "./packet.ts";
 
 export const ANSWER_TIMER = 4;
-/** From a question to when its sender listens (BT_MESH_LPN_RECV_DELAY), and for how long it then does (BT_MESH_FRIEND_RECV_WIN). */
+/** ReceiveDelay (BT_MESH_LPN_RECV_DELAY) and ReceiveWindow (BT_MESH_FRIEND_RECV_WIN). */
 export const RECEIVE_DELAY_US = 100_000;
 export const RECEIVE_WINDOW_US = 255_000;
-/** Friends answer when a fifth of that has passed, so that the other listens for certain. */
+/** Respond a fifth into the window, when the Low Power node is certain to be listening. */
 const ANSWER_US = RECEIVE_DELAY_US + RECEIVE_WINDOW_US / 5;
 /** BT_MESH_FRIEND_QUEUE_SIZE. */
 const KEPT = 16;
-/** Answers go out once (FRIEND_XMIT). */
+/** Responses are sent once (FRIEND_XMIT). */
 const ANSWER = { times: 1, interval: 20_000 };
 
-/** What is kept for a neighbour. */
+/** State for one Low Power neighbour. */
 interface Sleeper {
   readonly neighbour: Address;
   readonly address: number;
   readonly turn: number;
   readonly waiting: readonly Uint8Array[];
-  /** The last answer: it is given again until it has arrived. */
+  /** The last response, repeated until acknowledged. */
   readonly answer: Uint8Array | null;
-  /** When the next answer is due, by the node's clock, µs; 0: none is. */
+  /** Local time of the next response, µs; 0 if none is due. */
   readonly dueUs: number;
 }
 
@@ -42,12 +42,11 @@ export class Friend {
     this.#sleepers = new Map(saved.map((sleeper) => [sleeper.neighbour, sleeper]));
   }
 
-  /** The node boots. */
   start(): void {
     this.#wait();
   }
 
-  /** A message has come that nodes that sleep are to have, too. */
+  /** Queues a message for all Low Power neighbours except its origin. */
   keep(reading: MeshReading): void {
     if (this.#sleepers.size === 0) return;
     const frame = encodePacket(reading);
@@ -61,7 +60,7 @@ export class Friend {
 
   onPoll(neighbour: Address, { from, turn }: Poll): void {
     const known = this.#sleepers.get(neighbour);
-    // Questions are sent twice.
+    // Each poll is sent twice; ignore the copy.
     if (known !== undefined && known.dueUs > 0) return;
     const sleeper = known ?? { neighbour, address: from, turn, waiting: [], answer: null, dueUs: 0 };
     const answer = sleeper.turn === turn ? sleeper.answer : null;

@@ -1,6 +1,6 @@
 /**
- * A node that sleeps asks a friend now and then for messages, and listens for nothing but the answer. Who is its friend is known from the start:
- * the neighbour that it hears best, and the next best where that one does not answer.
+ * A Low Power node polls its Friend periodically and listens only for the response. Friend establishment is not modelled: it uses the
+ * strongest neighbour, then the next if that one fails to respond.
  * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/lpn.c and Kconfig.
  */
 import type { Address, Host, PlainData } from "../../../host.ts";
@@ -9,12 +9,12 @@ import { RECEIVE_DELAY_US, RECEIVE_WINDOW_US } from "./friend.ts";
 import { encodePoll, pollIn } from "./friend-packets.ts";
 
 export const POLL_TIMER = 3;
-/** Questions go out twice (POLL_XMIT), which counts as 80 ms (adv_legacy.c). */
+/** Polls are sent twice (POLL_XMIT), which counts as 80 ms (adv_legacy.c). */
 const QUESTION = { times: 2, interval: 20_000 };
 const QUESTION_US = 80_000;
-/** By so much it listens earlier and longer than it has to (BT_MESH_LPN_SCAN_LATENCY). */
+/** Guard time around the receive window (BT_MESH_LPN_SCAN_LATENCY). */
 const MARGIN_US = 10_000;
-/** After a question without an answer (POLL_RETRY_TIMEOUT), and how often it asks in all (REQ_ATTEMPTS_MAX). */
+/** POLL_RETRY_TIMEOUT and REQ_ATTEMPTS_MAX. */
 const AGAIN_US = 100_000;
 const ATTEMPTS = 6;
 
@@ -24,7 +24,7 @@ type State = {
   readonly phase: Phase;
   readonly turn: number;
   readonly attempts: number;
-  /** How many friends it has given up. */
+  /** Number of Friends abandoned. */
   readonly givenUp: number;
 };
 
@@ -35,7 +35,7 @@ export class LowPower {
   readonly #intervalUs: number;
   #state: State;
 
-  /** @param intervalUs from one time that it asks to the next, µs */
+  /** @param intervalUs poll interval */
   constructor(host: Host, bearer: Bearer, address: number, intervalUs: number, state?: PlainData) {
     this.#host = host;
     this.#bearer = bearer;
@@ -44,7 +44,7 @@ export class LowPower {
     this.#state = (state as State | undefined) ?? { phase: "asleep", turn: 0, attempts: 0, givenUp: 0 };
   }
 
-  /** The node boots. Nodes that boot together do not ask together. */
+  /** Starts with a random offset, to desynchronise nodes. */
   start(): void {
     this.#rest(this.#host.random() * this.#intervalUs);
   }
@@ -56,19 +56,18 @@ export class LowPower {
     else if (phase === "listening") this.#missed();
   }
 
-  /** A frame goes out: what it does next counts from its first question. */
+  /** The receive delay starts at a poll's first transmission. */
   onSent(frame: Uint8Array): void {
     if (this.#state.phase !== "asking" || pollIn(frame) === undefined) return;
     this.#state = { ...this.#state, phase: "waiting" };
     this.#host.setTimer(POLL_TIMER, RECEIVE_DELAY_US - MARGIN_US);
   }
 
-  /** Whether it is the answer that it listens for. */
   awaits(from: Address): boolean {
     return this.#state.phase === "listening" && from === this.#friend();
   }
 
-  /** The answer has come. @param isMessage more may wait then, so that it asks again at once */
+  /** @param isMessage more may be queued, so poll again at once */
   answered(isMessage: boolean): void {
     this.#state = { ...this.#state, attempts: 0, turn: 1 - this.#state.turn };
     this.#rest(isMessage ? 0 : this.#intervalUs);

@@ -1,5 +1,5 @@
 /**
- * A node of a Bluetooth mesh: it advertises its readings, and relays pass on what they have not heard before.
+ * A Bluetooth mesh node: advertises its readings and, as a relay, forwards messages not in its cache.
  * Source: zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/net.c.
  */
 
@@ -18,7 +18,7 @@ import { isUpdate, pollIn } from "./friend-packets.ts";
 import { LowPower, POLL_TIMER } from "./low-power.ts";
 import { encodePacket, type MeshPacket, packetIn } from "./packet.ts";
 
-/** What all nodes of a network have in common. */
+/** Configuration shared by all nodes. */
 export interface MeshNetwork extends Advertiser {
   readonly numbers: NameNumbers;
   readonly identities: IdentityNumbers;
@@ -27,10 +27,10 @@ export interface MeshNetwork extends Advertiser {
   readonly ttl: number;
   readonly transmit: Transmit;
   readonly relayTransmit: Transmit;
-  /** Whether messages are for one node, the gateway, which therefore passes none on. */
+  /** Whether all messages are addressed to the gateway, which then relays none. */
   readonly isForGateway: boolean;
   readonly reporting: Reporting;
-  /** How often nodes that sleep ask for messages, µs; left out: never. */
+  /** Poll interval of Low Power nodes, µs; omitted for no polling. */
   readonly pollUs?: number;
 }
 
@@ -44,7 +44,7 @@ type State = ReadingsState & {
   readonly lowPower: PlainData;
 };
 
-/** Sequence numbers are in its flash, its own and those of others: messages that came once are ignored for good. */
+/** The state kept in flash: the node's sequence number and its replay protection list. */
 export function storedOf(state: PlainData): PlainData {
   const { address, sequence, lastStampS, newest } = state as State;
   return { address, sequence, lastStampS, newest };
@@ -56,12 +56,12 @@ export class BluetoothMeshNode extends FrameNode {
   readonly #address: number;
   readonly #isRelay: boolean;
   readonly #seen: SeenCache;
-  /** By origin the highest sequence number that came: the list for protection against replays, here as long as it has to be. */
+  /** Replay protection list: highest sequence number per origin. Unbounded here. */
   readonly #newest: Map<number, number>;
   readonly #readings: MeshReadings;
   readonly #bearer: Bearer;
   readonly #friend: Friend;
-  /** Left out where it listens all the time, or never. */
+  /** Set only on Low Power nodes that poll. */
   readonly #lowPower: LowPower | undefined;
   #sequence: number;
 
@@ -101,7 +101,7 @@ export class BluetoothMeshNode extends FrameNode {
     if (!this.#readings.choice.isDue(block, index)) return;
     const timeS = this.#readings.report(block, index, takenAtUs);
     this.#host.published(block.firstOrdinal + index, timeS * MS_PER_S);
-    // What a sensor at the gateway reads is there already.
+    // A sensor on the gateway needs no transmission.
     if (this.#network.isForGateway && this.#host.isGateway) return;
     const { ttl, transmit } = this.#network;
     const reading = { from: this.#address, sequence: this.#sequence++, ttl, timeS };
@@ -157,7 +157,7 @@ export class BluetoothMeshNode extends FrameNode {
     } satisfies State;
   }
 
-  /** What the cache has forgotten is passed on again, but delivered once. */
+  /** A message evicted from the cache is relayed again but delivered only once. */
   #deliver(packet: MeshPacket): void {
     const { from, sequence, timeS, value, ttl } = packet;
     if (this.#network.isForGateway && !this.#host.isGateway) return;
@@ -170,7 +170,7 @@ export class BluetoothMeshNode extends FrameNode {
   }
 
   #relay(packet: MeshPacket): void {
-    // One that came with a last hop is for whoever hears it.
+    // Messages with TTL 1 are delivered but not relayed.
     if (packet.ttl < 2) this.#host.note("ttl-expired");
     else if (!this.#bearer.add(encodePacket({ ...packet, ttl: packet.ttl - 1 }), this.#network.relayTransmit, true))
       this.#host.note("crowded-out");

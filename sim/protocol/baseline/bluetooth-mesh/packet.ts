@@ -1,19 +1,20 @@
 /**
- * Messages of Bluetooth mesh on the air: a reading that needs no segments. Nothing is encrypted, but everything is as long as if it were.
+ * Bluetooth mesh packet codec. A reading is one unsegmented message, not encrypted but sized as if it were.
  *
  * | size | field |
  * |---|---|
- * | 1 | network (IVI, NID) |
- * | 1 | control (1 bit, 0), hops that it may still travel (TTL, 7 bits) |
- * | 3 | sequence number of its origin |
- * | 2 | address of its origin |
- * | 2 | address that it is for |
- * | 1 | key of the application (SEG, AKF, AID) |
- * | 3 | what it holds: an opcode of a vendor's own |
- * | 8 | time, s since the Unix epoch, and value, single precision |
- * | 4 + 4 | integrity codes of transport and network |
+ * | 1 | IVI, NID |
+ * | 1 | CTL (1 bit, 0), TTL (7 bits) |
+ * | 3 | sequence number |
+ * | 2 | source address |
+ * | 2 | destination address |
+ * | 1 | SEG, AKF, AID |
+ * | 3 | vendor opcode |
+ * | 8 | time (Unix seconds) and float32 value |
+ * | 4 + 4 | transport and network MIC |
  *
- * Source: Bluetooth Mesh Protocol, network and transport layers, as in zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/net.c and transport.c.
+ * Source: Bluetooth Mesh Protocol, network and transport layers, as in zephyrproject-rtos/zephyr, subsys/bluetooth/mesh/net.c and
+ * transport.c.
  */
 import { EventError } from "../../mesh/event-error.ts";
 import { FrameMemo } from "../../mesh/frame-memo.ts";
@@ -21,19 +22,19 @@ import { FrameMemo } from "../../mesh/frame-memo.ts";
 const HEADER_BYTES = 9;
 const CONTENT_AT = HEADER_BYTES + 1 + 3;
 const MIC_BYTES = 4;
-/** With the most that an unsegmented message holds: eleven bytes, opcode included. */
+/** Size with the largest unsegmented payload: eleven bytes including the opcode. */
 export const PACKET_BYTES: number = CONTENT_AT + 8 + 2 * MIC_BYTES;
 export const TTL_MAX = 127;
-/** Addresses of single nodes. */
+/** Highest unicast address. */
 export const ADDRESS_MAX = 0x7fff;
 const SEQUENCES = 1 << 24;
 
 export interface MeshReading {
-  /** The address of the node whose reading it is. */
+  /** Source address. */
   readonly from: number;
   /** Never used twice by one node. */
   readonly sequence: number;
-  /** Hops that it may still travel, the next one included. */
+  /** Remaining hops, including the next. */
   readonly ttl: number;
   readonly timeS: number;
   readonly value: number;
@@ -67,7 +68,7 @@ function decode(frame: Uint8Array): MeshPacket {
 
 const memo = new FrameMemo(decode, EventError);
 
-/** The message in a frame, or `undefined` where there is none; the same object for the same bytes, which must never change. */
+/** Decodes a frame; `undefined` if malformed. Cached per frame, whose bytes must not change. */
 export function packetIn(frame: Uint8Array): MeshPacket | undefined {
   return memo.messageIn(frame);
 }

@@ -1,4 +1,4 @@
-/** CoAP as a scenario names it: nodes are servers, and the gateway observes their readings. */
+/** CoAP protocol definition and settings: nodes are servers, and the gateway observes their readings. */
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { CROWDED_OUT_FACT, FORWARDING_FACTS } from "../../mesh/facts.ts";
 import {
@@ -21,7 +21,7 @@ import { COAP_PARAMETERS, type CoapValues } from "./settings.ts";
 
 const US_PER_S = 1_000_000;
 const DAY_US = 86_400 * US_PER_S;
-/** Takes two bytes, as most numbers of notifications do. */
+/** Encodes to two bytes, like most Observe values. */
 const USUAL_SEQUENCE = 1000;
 /** Segments of unreserved characters (RFC 3986 §2.3), which need no escape in links. */
 const PATH = /^[\w.~-]+(\/[\w.~-]+)*$/;
@@ -39,7 +39,7 @@ function build(values: CoapValues, context: ProtocolContext): Protocol {
   };
 }
 
-/** @throws ProtocolSettingError where others than the gateway listen, or there is none */
+/** @throws ProtocolSettingError unless a gateway exists and is the only subscriber */
 function checkAudience({ audience, gateways }: ProtocolContext): void {
   if (audience !== "sink")
     throw new ProtocolSettingError(
@@ -84,13 +84,13 @@ function warnings(_values: CoapValues, { hearsAfterSending }: ProtocolContext): 
   ];
 }
 
-/** The longest silence of a living node: batches may follow each other within twice their time. */
+/** Longest gap between a live node's messages; batches may be up to twice the batching delay apart. */
 function silenceUs({ maxAge, batch }: CoapValues, context: ProtocolContext): number {
   const longestUs = maxAge ?? silenceUsOf(context) ?? DAY_US;
   return Math.min(batch === "off" ? longestUs : Math.max(longestUs, 2 * batch), DAY_US);
 }
 
-/** How long a usual report is, and in how many frames it travels. */
+/** Describes a typical report's size and frame count. */
 function reportNote(values: CoapValues, context: ProtocolContext): string {
   const settings = settingsOf(values, context);
   const payload = encodeReadings([usualReading(context)], settings.format);

@@ -1,7 +1,4 @@
-/**
- * CoAP messages ⇄ bytes (RFC 7252 §3): a header of four bytes, the token, the options by rising number, each with the
- * difference to the one before, and after a marker the payload.
- */
+/** Wire format (RFC 7252 §3): 4-byte header, token, delta-encoded options in ascending order, payload marker, payload. */
 import type { CoapMessage, MessageType, Option } from "./message.ts";
 
 const VERSION = 1;
@@ -9,13 +6,16 @@ const TYPES: readonly MessageType[] = ["con", "non", "ack", "rst"];
 const HEADER_BYTES = 4;
 const TOKEN_BYTES_MAX = 8;
 const PAYLOAD_MARKER = 0xff;
-/** Classes of codes that are reserved (§4.2). */
+/** Reserved code classes (§4.2). */
 const RESERVED_CLASSES = [1, 6, 7];
-/** Above 12, a difference or length goes on in one byte or two (§3.1). */
+/** An option delta or length above 12 takes one or two extended bytes (§3.1). */
 const ONE_BYTE = { nibble: 13, from: 13 };
 const TWO_BYTES = { nibble: 14, from: 269 };
 
-/** The bytes of a message as they travel. @throws RangeError where the token is longer than 8 bytes */
+/**
+ * Encodes a message.
+ * @throws RangeError if the token exceeds 8 bytes
+ */
 export function encodeMessage({ type, code, id, token, options, payload }: CoapMessage): Uint8Array {
   if (token.length > TOKEN_BYTES_MAX) throw new RangeError(`A token has up to 8 bytes, not ${token.length}.`);
   const bytes = [(VERSION << 6) | (TYPES.indexOf(type) << 4) | token.length, code, id >>> 8, id & 0xff, ...token];
@@ -32,10 +32,7 @@ export function encodeMessage({ type, code, id, token, options, payload }: CoapM
   return message;
 }
 
-/**
- * The message that a datagram holds, or `undefined` where it holds none. Never throws.
- * @param datagram not kept: token, options and payload are views of it
- */
+/** Decodes a datagram; `undefined` if malformed. Never throws. Token, options and payload are views of `datagram`. */
 export function decodeMessage(datagram: Uint8Array): CoapMessage | undefined {
   if (datagram.length < HEADER_BYTES || datagram[0] >> 6 !== VERSION) return undefined;
   const tokenBytes = datagram[0] & 15;
@@ -59,7 +56,7 @@ function readOptions(bytes: Uint8Array, from: number): Pick<CoapMessage, "option
   const options: Option[] = [];
   let at = from;
   let number = 0;
-  /** What a nibble stands for, with the bytes in which it goes on; NaN where it stands for nothing. */
+  /** Reads a nibble's value with its extended bytes; NaN if invalid. */
   const extended = (nibble: number): number => {
     if (nibble < ONE_BYTE.nibble) return nibble;
     if (nibble === ONE_BYTE.nibble) return ONE_BYTE.from + bytes[at++];
@@ -69,7 +66,7 @@ function readOptions(bytes: Uint8Array, from: number): Pick<CoapMessage, "option
     const first = bytes[at++];
     number += extended(first >> 4);
     const end = extended(first & 15) + at;
-    // False as well where bytes were missing, or a nibble was 15.
+    // Also rejects NaN from missing bytes or a nibble of 15.
     if (!(end <= bytes.length && number <= 0xffff)) return undefined;
     options.push({ number, value: bytes.subarray(at, end) });
     at = end;

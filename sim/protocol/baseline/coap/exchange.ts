@@ -1,6 +1,6 @@
 /**
- * A confirmable message until it is acknowledged, rejected or given up (RFC 7252 §4.2). An endpoint has one outstanding with
- * each peer (NSTART = 1, §4.7).
+ * Retransmission of a confirmable CoAP message until it is acknowledged, rejected or abandoned (RFC 7252 §4.2). One is outstanding per peer
+ * (NSTART = 1, §4.7).
  */
 import type { PlainData } from "../../../host.ts";
 import { encodeMessage } from "./codec.ts";
@@ -10,10 +10,10 @@ import type { CoapMessage } from "./message.ts";
 const ACK_TIMEOUT_US = 2_000_000;
 const ACK_RANDOM_FACTOR = 1.5;
 const MAX_RETRANSMIT = 4;
-/** From the first transmission until the sender gives up, at most: 93 s (§4.8.2). */
+/** Longest time from first transmission to giving up: 93 s (§4.8.2). */
 export const MAX_TRANSMIT_WAIT_US = ACK_TIMEOUT_US * ((2 << MAX_RETRANSMIT) - 1) * ACK_RANDOM_FACTOR;
 
-/** What an exchange asks of its endpoint. */
+/** Services that the endpoint provides. */
 export interface ExchangePort {
   random(): number;
   send(datagram: Uint8Array): void;
@@ -42,7 +42,7 @@ export class Exchange {
     return this.#outstanding !== undefined;
   }
 
-  /** Whether the outstanding message was sent only once, so that an answer tells how long the way takes. */
+  /** Whether the message has not been retransmitted, so that its ACK gives a valid RTT. */
   get isFirstTry(): boolean {
     return this.#outstanding?.retransmissions === 0;
   }
@@ -52,7 +52,7 @@ export class Exchange {
     this.#transmit({ id: message.id, datagram: encodeMessage(message), retransmissions: 0, timeoutUs });
   }
 
-  /** The endpoint was off: its timer runs again. */
+  /** Restarts the timer after a reboot. */
   resume(): void {
     if (this.#outstanding !== undefined) this.#port.startTimer(this.#outstanding.timeoutUs);
   }
@@ -61,14 +61,14 @@ export class Exchange {
     return this.#outstanding?.id === id;
   }
 
-  /** The message needs no more repetition. */
+  /** Stops retransmission. */
   end(): void {
     if (this.#outstanding === undefined) return;
     this.#outstanding = undefined;
     this.#port.stopTimer();
   }
 
-  /** The timer fired: repeats the message, or returns false where it is given up. */
+  /** Retransmits on timeout; returns false after the last attempt. */
   repeat(): boolean {
     const before = this.#outstanding;
     if (before === undefined) return true;

@@ -1,4 +1,4 @@
-/** The gateway: a resource directory with which nodes register, and a client that observes each of them. */
+/** The CoAP gateway: a resource directory for node registrations, and a client that observes each node. */
 
 import type { Address, Host, PlainData } from "../../../host.ts";
 import { NOWHERE, ReportingNode, type SampleReporterSettings } from "../sample-reporter.ts";
@@ -10,7 +10,7 @@ import { Observation, type ObservationPort, type ObservedResource } from "./obse
 import { DIRECTORY_PATH, endpointIn } from "./registration.ts";
 
 export interface GatewaySettings extends SampleReporterSettings {
-  /** Path of the nodes' resource, without a slash before it. */
+  /** Path of the nodes' resource, without a leading slash. */
   readonly path: string;
 }
 
@@ -26,7 +26,7 @@ const BYTE_VALUES = 256;
 export class CoapGatewayNode extends ReportingNode {
   protected readonly outlet = NOWHERE;
   readonly #resource: ObservedResource;
-  /** By the node's address, which is also the number of the observation's timer. */
+  /** By node address, which is also the observation's timer ID. */
   readonly #observations: Map<Address, Observation>;
   #nextId: number;
 
@@ -49,7 +49,7 @@ export class CoapGatewayNode extends ReportingNode {
     for (const observation of this.#observations.values()) observation.resume();
   }
 
-  /** CoAP sends datagrams only; frames are other protocols'. */
+  /** CoAP uses only datagrams; a raw frame belongs to another protocol. */
   override onFrame(): void {
     this.host.note("malformed");
   }
@@ -74,7 +74,7 @@ export class CoapGatewayNode extends ReportingNode {
     } satisfies GatewayState;
   }
 
-  /** A notification, or what is none. */
+  /** Acknowledges a confirmable notification; resets anything that matches no observation. */
   #take(message: CoapMessage, from: Address): void {
     const isKnown = message.code !== CODE.empty && this.#observations.get(from)?.takes(message) === true;
     if (!isKnown) this.#send(emptyMessage("rst", message.id), from);

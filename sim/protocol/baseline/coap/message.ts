@@ -1,9 +1,9 @@
-/** CoAP messages (RFC 7252 §3) as the nodes here see them. */
+/** CoAP messages (RFC 7252 §3): types, builders, option access and codec. */
 
 /** Confirmable, non-confirmable, acknowledgement, reset. */
 export type MessageType = "con" | "non" | "ack" | "rst";
 
-/** An option by its number; one that may be repeated comes several times. */
+/** One option; repeatable options appear several times. */
 export interface Option {
   readonly number: number;
   readonly value: Uint8Array;
@@ -13,7 +13,7 @@ export interface CoapMessage {
   readonly type: MessageType;
   /** Class and detail, see {@link CODE}. */
   readonly code: number;
-  /** 0…65535. */
+  /** Message ID, 0…65535. */
   readonly id: number;
   /** Up to 8 bytes. */
   readonly token: Uint8Array;
@@ -41,7 +41,7 @@ export const CODE = {
   serviceUnavailable: 0xa3,
 } as const;
 
-/** Numbers of options (RFC 7252 §12.2; RFC 7641 §2). */
+/** Option numbers (RFC 7252 §12.2; RFC 7641 §2). */
 export const OPTION = {
   observe: 6,
   locationPath: 8,
@@ -54,46 +54,46 @@ export const OPTION = {
 /** Registered content formats (RFC 7252 §12.3). */
 export const CONTENT_FORMAT = { linkFormat: 40, octetStream: 42, json: 50 } as const;
 
-/** What Max-Age means where it is left out, seconds (RFC 7252 §5.10.5). */
+/** Default Max-Age, seconds (RFC 7252 §5.10.5). */
 export const DEFAULT_MAX_AGE_S = 60;
 
 const NO_BYTES: Uint8Array = new Uint8Array(0);
 const utf8 = new TextEncoder();
 const fromUtf8 = new TextDecoder();
 
-/** Whether a code asks for something (class 0). */
+/** Whether a code is a request (class 0). */
 export function isRequest(code: number): boolean {
   return code !== CODE.empty && code >> 5 === 0;
 }
 
-/** Whether a code says that a request succeeded (class 2). */
+/** Whether a code is a success response (class 2). */
 export function isSuccess(code: number): boolean {
   return code >> 5 === 2;
 }
 
-/** A confirmable request without a token yet, nor payload. */
+/** Builds a confirmable request with no token or payload. */
 export function request(code: number, id: number, options: readonly Option[]): CoapMessage {
   return { type: "con", code, id, token: NO_BYTES, options, payload: NO_BYTES };
 }
 
-/** A message without code: it acknowledges or rejects the one with this identifier. */
+/** Builds an empty ACK or RST for a message ID. */
 export function emptyMessage(type: "ack" | "rst", id: number): CoapMessage {
   return { type, code: CODE.empty, id, token: NO_BYTES, options: [], payload: NO_BYTES };
 }
 
-/** The answer to a confirmable request, in its acknowledgement (§5.2.1). */
+/** Builds the piggybacked response to a confirmable request (§5.2.1). */
 export function answerTo(request: CoapMessage, answer: Partial<CoapMessage> & Pick<CoapMessage, "code">): CoapMessage {
   return { options: [], payload: NO_BYTES, ...answer, type: "ack", id: request.id, token: request.token };
 }
 
-/** An option that holds a number, in as few bytes as it takes (§3.2). */
+/** Builds a uint option of minimal length (§3.2). */
 export function numberOption(number: number, value: number): Option {
   const bytes: number[] = [];
   for (let rest = value; rest > 0; rest = Math.floor(rest / 256)) bytes.unshift(rest % 256);
   return { number, value: Uint8Array.from(bytes) };
 }
 
-/** The number that an option of a message holds, or `undefined` where the message has no such option. */
+/** Reads a uint option; `undefined` if absent. */
 export function numberIn({ options }: CoapMessage, number: number): number | undefined {
   const option = options.find((one) => one.number === number);
   return option?.value.reduce((sum, byte) => sum * 256 + byte, 0);
@@ -103,17 +103,17 @@ export function textOption(number: number, text: string): Option {
   return { number, value: utf8.encode(text) };
 }
 
-/** The texts of all options with this number, in order. */
+/** Reads all string options with this number, in order. */
 export function textsIn({ options }: CoapMessage, number: number): readonly string[] {
   return options.filter((one) => one.number === number).map(({ value }) => fromUtf8.decode(value));
 }
 
-/** The options that name a path of segments with slashes between them. */
+/** Splits a path into Uri-Path options. */
 export function pathOptions(path: string): readonly Option[] {
   return path.split("/").map((segment) => textOption(OPTION.uriPath, segment));
 }
 
-/** The path that a request is for. */
+/** Joins a request's Uri-Path options. */
 export function pathIn(request: CoapMessage): string {
   return textsIn(request, OPTION.uriPath).join("/");
 }

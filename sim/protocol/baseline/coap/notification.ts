@@ -1,17 +1,17 @@
-/** What a reading looks like on its way. */
+/** CoAP responses and Observe notifications that carry a reading. */
 import type { PayloadFormat } from "../payload.ts";
 import { CODE, CONTENT_FORMAT, type CoapMessage, DEFAULT_MAX_AGE_S, numberOption, OPTION } from "./message.ts";
 
 export interface ContentSettings {
   readonly format: PayloadFormat;
-  /** For how long a reading counts as current, and so the longest silence of a node: whole seconds, a day at most. */
+  /** Max-Age, and hence a node's longest gap between messages: whole seconds, at most a day. */
   readonly maxAgeS: number;
 }
 
-/** Bytes of a token: what RFC 7252 §5.3.1 asks of clients whose messages are not secured otherwise. */
+/** Token length that RFC 7252 §5.3.1 recommends without transport security. */
 export const TOKEN_BYTES = 4;
 
-/** An answer with a reading: 2.05 Content. */
+/** Builds a 2.05 Content response with a reading. */
 export function contentOf(
   { format, maxAgeS }: ContentSettings,
   payload: Uint8Array,
@@ -21,7 +21,10 @@ export function contentOf(
   return { code: CODE.content, options: [numberOption(OPTION.contentFormat, contentFormat), ...maxAge], payload };
 }
 
-/** The same as a notification (RFC 7641 §4.2). @param sequence counts them */
+/**
+ * Builds a notification (RFC 7641 §4.2).
+ * @param sequence the Observe value
+ */
 export function notification(
   settings: ContentSettings,
   { sequence, payload, ...addressed }: Pick<CoapMessage, "type" | "id" | "token" | "payload"> & { sequence: number },

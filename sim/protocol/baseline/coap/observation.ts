@@ -1,6 +1,6 @@
 /**
- * The gateway's client as the observer of one node's resource (RFC 7641 §3): it asks for the resource, takes notifications, and
- * asks once more where none has come for too long.
+ * Client side of CoAP Observe (RFC 7641 §3) for one node's resource: sends the request, processes notifications, and requests again on
+ * timeout.
  */
 import type { PlainData } from "../../../host.ts";
 import { isNews } from "../news.ts";
@@ -21,17 +21,17 @@ import { LIFETIME_US } from "./registration.ts";
 
 export type ObservationFact = "duplicate" | "outdated" | "malformed" | "given-up";
 
-/** What an observation asks of the gateway. */
+/** Services that the gateway provides. */
 export interface ObservationPort extends ExchangePort {
   clockUs(): number;
   takeId(): number;
   deliver(reading: Reading): void;
-  /** When a bare number is from, ms: see `stampFor`. */
+  /** Timestamp of a bare value, ms; see `recoverTimestamp`. */
   stampFor(origin: string, value: number, afterMs: number): number;
   note(fact: ObservationFact): void;
 }
 
-/** What is observed, and how its readings are written. */
+/** The observed resource and its payload format. */
 export interface ObservedResource {
   readonly path: string;
   readonly format: PayloadFormat;
@@ -41,25 +41,25 @@ interface ObservationState {
   readonly endpoint: string;
   readonly token: Uint8Array;
   registeredUs: number;
-  /** The last registration; a repetition of it has the same identifier. */
+  /** Message ID of the last registration, to detect retransmissions. */
   registrationId: number;
-  /** The number of the newest notification (its option Observe), and when it came; `null`: the node begins to count, or none came. */
+  /** Observe value and arrival time of the newest notification; `null` after a registration. */
   newest?: { readonly sequence: number; readonly atUs: number } | null;
   newestMs: number;
-  /** Of the notifications taken last, the times of the first and the last reading. */
+  /** Timestamp ranges of the most recently accepted notifications. */
   taken?: readonly (readonly [fromMs: number, toMs: number])[];
-  /** For how long the last reading counts as current. */
+  /** Max-Age of the last reading. */
   maxAgeUs: number;
-  /** Doubles with each request in vain since the last notification. */
+  /** Doubles with each failed request since the last notification. */
   patience: number;
 }
 
 const US_PER_S = 1_000_000;
-/** Notifications whose times are remembered. Own choice: a node that repeats one sends no others but answers to requests. */
+/** Our choice: while retransmitting a notification, a node sends no others except responses to requests. */
 const REMEMBERED = 4;
-/** Numbers of notifications have 24 bits; half of them count as newer than another (RFC 7641 §3.4). */
+/** Observe values are 24-bit serial numbers (RFC 7641 §3.4). */
 const HALF_OF_SEQUENCES = 0x80_00_00;
-/** After this time a number says nothing about which notification is newer (RFC 7641 §3.4). */
+/** After this time, Observe values no longer order notifications (RFC 7641 §3.4). */
 const SEQUENCE_LASTS_US = 128 * US_PER_S;
 
 export class Observation {
@@ -80,7 +80,7 @@ export class Observation {
     this.#exchange = new Exchange(port, exchange);
   }
 
-  /** @param token tells this observation from others */
+  /** @param token identifies this observation */
   static of(endpoint: string, token: Uint8Array, resource: ObservedResource, port: ObservationPort): Observation {
     return new Observation(resource, port, {
       endpoint,
@@ -102,13 +102,16 @@ export class Observation {
     return this.#s.endpoint;
   }
 
-  /** The gateway was off: its timers run again. */
+  /** Restarts the timers after a reboot. */
   resume(): void {
     if (this.#exchange.isBusy) this.#exchange.resume();
     else this.#wait();
   }
 
-  /** The node has registered: it awaits a request. @param id of its message */
+  /**
+   * Starts observing a node that has registered.
+   * @param id the registration's message ID
+   */
   registered(id: number): void {
     if (id === this.#s.registrationId) return;
     this.#s.registrationId = id;
@@ -117,7 +120,7 @@ export class Observation {
     this.#ask();
   }
 
-  /** An acknowledgement or reset came: with a reading, or before one. */
+  /** Handles an ACK (empty or piggybacked) or RST. */
   settle(message: CoapMessage): void {
     if (!this.#exchange.isAbout(message.id)) return;
     this.#exchange.end();
@@ -125,17 +128,17 @@ export class Observation {
     else this.#wait();
   }
 
-  /** A notification came. Returns false where it belongs to no observation that is known. */
+  /** Handles a notification; returns false if its token does not match. */
   takes(message: CoapMessage): boolean {
     const { token } = this.#s;
     if (message.token.length !== token.length || message.token.some((byte, i) => byte !== token[i])) return false;
-    // It answers the request as well, if that is still being repeated (RFC 7252 §5.2.2).
+    // A separate response also ends the request's retransmission (RFC 7252 §5.2.2).
     this.#exchange.end();
     this.#notified(message);
     return true;
   }
 
-  /** The timer fired. Returns false where the node's registration has lapsed. */
+  /** Returns false if the node's registration has expired. */
   timer(): boolean {
     if (this.#exchange.isBusy) {
       if (this.#exchange.repeat()) return true;
@@ -158,7 +161,7 @@ export class Observation {
     this.#exchange.begin({ ...request(CODE.get, this.#port.takeId(), options), token: this.#s.token });
   }
 
-  /** Until a notification is overdue, one that is being repeated included; twice as long after each request in vain. */
+  /** Waits for Max-Age plus the retransmission time, doubled after each failed request. */
   #wait(): void {
     this.#port.startTimer((this.#s.maxAgeUs + MAX_TRANSMIT_WAIT_US) * this.#s.patience);
   }
@@ -185,7 +188,7 @@ export class Observation {
       this.#s.newest = { sequence, atUs: this.#port.clockUs() };
   }
 
-  /** What the number of a notification says of its age. What has none is no notification, but an answer. */
+  /** Orders a notification by its Observe value. A plain response, which has none, counts as newer. */
   #ageOf(sequence: number | undefined): "newer" | "older" | "unknown" {
     const { newest } = this.#s;
     if (sequence === undefined || !newest || isAhead(sequence, newest.sequence)) return "newer";
@@ -193,9 +196,8 @@ export class Observation {
   }
 
   /**
-   * Returns whether it was new. Where a notification is newer, the time of a reading may still be an earlier one, since its node's clock
-   * was set back: it is old only if it came before, in a notification that the node takes for lost. Where numbers say nothing any more,
-   * times do.
+   * Delivers a reading unless it is stale. A newer notification may carry an earlier timestamp if the node's clock was set back, so such a
+   * reading is stale only if already received. Once Observe values have expired, timestamps decide.
    */
   #take(reading: Reading, age: "newer" | "older" | "unknown"): boolean {
     const { timestampMs } = reading;

@@ -1,4 +1,4 @@
-/** The states that a resource passes through: its readings, one after the other, and the last one until the next comes. */
+/** Bounded queue of readings awaiting notification, plus the resource's latest value. */
 import type { PlainData } from "../../../host.ts";
 
 type ReadingsState = {
@@ -11,7 +11,6 @@ export class Readings {
   readonly #waiting: Uint8Array[];
   #latest: Uint8Array | undefined;
 
-  /** @param limit readings that may wait */
   constructor(limit: number, state?: PlainData) {
     const saved = state as ReadingsState | undefined;
     this.#limit = limit;
@@ -24,24 +23,23 @@ export class Readings {
     return this.#latest;
   }
 
-  /** Whether a reading waits that no observer was sent. */
+  /** Whether any reading is unsent. */
   get isWaiting(): boolean {
     return this.#waiting.length > 0;
   }
 
-  /** A new reading. Returns false where the oldest one that waited had to make room: an observer wants the newest state. */
+  /** Appends a reading. Returns false if the oldest was dropped, since observers want the newest state. */
   add(reading: Uint8Array): boolean {
     this.#latest = reading;
     this.#waiting.push(reading);
     return this.#hasFitted();
   }
 
-  /** The oldest reading that waits. */
   take(): Uint8Array | undefined {
     return this.#waiting.shift();
   }
 
-  /** A reading that was taken did not arrive. Returns false where it finds no room any more. */
+  /** Requeues an undelivered reading; returns false if there is no room. */
   putBack(reading: Uint8Array): boolean {
     this.#waiting.unshift(reading);
     return this.#hasFitted();

@@ -1,10 +1,9 @@
 /**
- * A CoAP node of the field: a server with one resource, its readings (RFC 7252), which the gateway observes (RFC 7641).
- *
- * With its first reading it registers the resource with the directory at the gateway (RFC 9176 §5). The gateway then asks for
- * the resource with the option Observe, and each further reading becomes a notification. Readings wait while there is no
- * observer, or while a confirmable message is outstanding. A node whose observer is gone registers once more, and says its last
- * reading again: a gateway that restarted has forgotten its observations, and rejects notifications (RFC 7252 §1.2, Reset message).
+ * A CoAP sensor node: a server with one resource (RFC 7252), observed by the gateway (RFC 7641).
+ * On its first reading it registers with the gateway's resource directory (RFC 9176 §5). The gateway then sends a GET with Observe, and
+ * each later reading becomes a notification. Readings queue while there is no observer or a confirmable message is outstanding.
+ * A restarted gateway has lost its observations and answers notifications with RST (RFC 7252 §1.2). The node then registers again and
+ * resends its last reading.
  */
 
 import type { Host, PlainData } from "../../../host.ts";
@@ -77,7 +76,7 @@ export class CoapServerNode extends ReportingNode {
     return this.#s.observer !== null;
   }
 
-  /** What a node still knows when it boots again it says at once: it may have been silent for too long. */
+  /** After a reboot, sends any retained reading at once, since Max-Age may have expired. */
   override start(): void {
     this.#s.nextId = Math.floor(this.host.random() * IDS);
     this.reporter.start();
@@ -92,7 +91,7 @@ export class CoapServerNode extends ReportingNode {
     return this.reporter.compare(value);
   }
 
-  /** CoAP sends datagrams only; frames are other protocols'. */
+  /** CoAP uses only datagrams; a raw frame belongs to another protocol. */
   override onFrame(): void {
     this.host.note("malformed");
   }
@@ -153,14 +152,12 @@ export class CoapServerNode extends ReportingNode {
     this.#sendNext();
   }
 
-  /** Whether the next notification is to be acknowledged. */
   #hasToConfirm(nowUs: number): boolean {
     return this.#settings.confirmable || nowUs + EARLY_US >= this.#s.confirmedUs + DAY_US;
   }
 
   /**
-   * The oldest reading that waits, else what the node has to say as a sign of life. What it said a moment ago it sends as it
-   * was: a gateway that asks once more wants no new message.
+   * The oldest queued reading, or else a heartbeat. A recent reading is resent unchanged, since a repeated request needs no new message.
    */
   #takeReading(): Uint8Array {
     this.#s.isAwaited = false;
@@ -187,7 +184,6 @@ export class CoapServerNode extends ReportingNode {
     this.#exchange.begin(message);
   }
 
-  /** An acknowledgement or reset came. */
   #settle({ type, code, id }: CoapMessage): void {
     const isRejected = type === "rst";
     if (isRejected && id === this.#s.lastNonId) {
@@ -209,7 +205,7 @@ export class CoapServerNode extends ReportingNode {
     else this.#sendNext();
   }
 
-  /** Nobody acknowledged the last repetition: the observer counts as gone (RFC 7641 §4.5). */
+  /** Retransmissions are exhausted: drop the observer (RFC 7641 §4.5). */
   #giveUp(): void {
     this.host.note("given-up");
     const { sending } = this.#s;
@@ -221,7 +217,7 @@ export class CoapServerNode extends ReportingNode {
     this.#registrationEnded(false);
   }
 
-  /** The gateway has as long to ask for the resource, or the network to recover, as a message may take. */
+  /** Waits MAX_TRANSMIT_WAIT for the gateway's request, or for the network to recover. */
   #registrationEnded(isRegistered: boolean): void {
     const nowUs = this.host.clockUs();
     if (isRegistered) this.#s.registeredUs = nowUs;
@@ -229,7 +225,7 @@ export class CoapServerNode extends ReportingNode {
     this.host.setTimer(SERVER_TIMERS.silence, MAX_TRANSMIT_WAIT_US);
   }
 
-  /** At once, or as soon as the gateway has had its time since the last registration. */
+  /** Registers now, or when the hold-off after the last registration ends. */
   #registerSoon(): void {
     const waitUs = this.#s.quietUntilUs - this.host.clockUs();
     if (waitUs > 0) this.host.setTimer(SERVER_TIMERS.silence, waitUs);
@@ -245,7 +241,6 @@ export class CoapServerNode extends ReportingNode {
     this.#s.isAwaited = false;
   }
 
-  /** A confirmable message that is no answer came: the gateway's requests. */
   #answer(message: CoapMessage): void {
     if (!isRequest(message.code)) this.#send(emptyMessage("rst", message.id));
     else if (pathIn(message) !== this.#settings.path) this.#send(answerTo(message, { code: CODE.notFound }));
@@ -260,7 +255,7 @@ export class CoapServerNode extends ReportingNode {
     this.#s.lastRequestId = id;
     if (!this.isObserved) this.#s.confirmedUs = this.host.clockUs();
     this.#s.observer = token.slice();
-    // Who asks for the resource has heard of it: the registration needs no more repetition.
+    // An Observe request implies that the registration arrived.
     if (this.#exchange.isBusy && this.#s.sending === null) {
       this.#exchange.end();
       this.#registrationEnded(true);
@@ -268,7 +263,7 @@ export class CoapServerNode extends ReportingNode {
     if (!this.#hasToConfirm(this.host.clockUs())) {
       this.#send(this.#notification("ack", id, this.#takeReading()));
     } else {
-      // A confirmable reading is repeated until it arrives, as an acknowledgement is not (RFC 7252 §5.2.2).
+      // Use a separate confirmable response, since ACKs are not retransmitted (RFC 7252 §5.2.2).
       this.#send(emptyMessage("ack", id));
       if (!isRepeated && !this.#exchange.isBusy) this.#s.isAwaited = true;
     }

@@ -1,38 +1,37 @@
 /** What a CoAP server remembers of its registration, its observer and what it sent: plain data. */
 import type { PlainData } from "../../../host.ts";
 
-/** Pause between non-confirmable notifications until the time of a round trip is known (RFC 7641 §4.5.1). */
+/** Spacing of non-confirmable notifications until an RTT is measured (RFC 7641 §4.5.1). */
 const FIRST_PAUSE_US = 3_000_000;
 
 export interface ServerState {
   nextId: number;
-  /** The gateway's token, or `null` where nobody observes. */
+  /** The observer's token, or `null`. */
   observer: Uint8Array | null;
-  /** Counts notifications: the value of their Observe option. */
+  /** Observe value of the last notification. */
   sequence: number;
-  /** The reading in the outstanding message; `null` where that is a registration, or there is none. */
+  /** The reading in the outstanding message; `null` for a registration or when idle. */
   sending: Uint8Array | null;
-  /** When the outstanding message was sent first. */
+  /** First transmission time of the outstanding message. */
   sentUs: number;
-  /** The last non-confirmable notification, which a reset may name; −1: none. */
+  /** ID of the last non-confirmable notification, for matching an RST; −1 if none. */
   lastNonId: number;
-  /** The last request with Observe; −1: none. */
+  /** ID of the last Observe request; −1 if none. */
   lastRequestId: number;
-  /** Whether the observer awaits a notification though there is nothing new. */
+  /** Whether to notify even without a new reading. */
   isAwaited: boolean;
   /** When the value was last repeated or reported. */
   saidUs: number;
   registeredUs: number;
   /** No registration before this instant. */
   quietUntilUs: number;
-  /** When the observer came, or last acknowledged a notification. */
+  /** When the observation began or a notification was last acknowledged. */
   confirmedUs: number;
   roundTripUs: number;
   /** No further non-confirmable notification before this instant. */
   pausedUntilUs: number;
 }
 
-/** A server before its first reading. */
 export const NEW_SERVER: ServerState = {
   nextId: 0,
   observer: null,
@@ -50,7 +49,6 @@ export const NEW_SERVER: ServerState = {
   pausedUntilUs: 0,
 };
 
-/** The same with all that the node consists of. */
 export type SavedServer = {
   readonly server: ServerState;
   readonly reporter: PlainData;

@@ -1,4 +1,4 @@
-/** The settings of CoAP, as data. What MQTT has as well is the same there. */
+/** CoAP settings; those shared with MQTT have the same meaning. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 

@@ -1,4 +1,4 @@
-/** A device of LoRaWAN: it sends its readings to whatever gateways hear it. */
+/** A LoRaWAN end device: joins the network and sends its readings as uplinks. */
 
 import type { LorawanHost } from "../../../base/lorawan-radio.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
@@ -12,15 +12,15 @@ import { countersOf, UPLINK_TIMER, Uplinks } from "./uplinks.ts";
 
 type DeviceState = {
   readonly address: number;
-  /** `null`: as after the first boot. */
+  /** `null` for a first boot. */
   readonly reporter: PlainData;
-  /** Likewise. */
+  /** `null` for a first boot. */
   readonly uplinks: PlainData;
   readonly joining: PlainData;
 };
 
 /**
- * Where devices never join, session and frame counters are in flash (LoRaWAN 1.0.4, clause 4.3.1, FCnt; LoRaMac-node v4.7,
+ * The state kept in flash. ABP devices keep their session and frame counters (LoRaWAN 1.0.4, clause 4.3.1, FCnt; LoRaMac-node v4.7,
  * NvmDataMgmt.c).
  */
 export function storedOfDevice(state: PlainData, { joins }: Pick<LorawanNetwork, "joins">): PlainData {
@@ -34,7 +34,7 @@ export class LorawanDeviceNode extends ReportingNode<LorawanHost> {
   readonly #uplinks: Uplinks;
   readonly #joining: Joining;
   readonly #server: string;
-  /** Until the device has joined, what it would send is lost, and so counts once; a batch that finds no network is read again. */
+  /** Before joining, single readings are dropped and counted once; a dropped batch makes the next sample due. */
   protected readonly outlet: PayloadOutlet;
 
   constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
@@ -70,7 +70,7 @@ export class LorawanDeviceNode extends ReportingNode<LorawanHost> {
     this.reporter.report(block, index, takenAtUs, this.outlet);
   }
 
-  /** Frames of other devices, and for them, are nothing to it. */
+  /** Ignores frames from and to other devices. */
   override onFrame(bytes: Uint8Array): void {
     const join = decodeJoin(bytes);
     const frame = decodeFrame(bytes);
@@ -108,7 +108,7 @@ export class LorawanDeviceNode extends ReportingNode<LorawanHost> {
     this.reporter.renew(this.outlet);
   }
 
-  /** The device is in its network. @param dataRate with which it goes on; left out: as before */
+  /** @param dataRate defaults to the previous one */
   #goOn(dataRate?: number): void {
     this.host.setServer?.(this.#server);
     this.#uplinks.start(dataRate);

@@ -1,6 +1,6 @@
 /**
- * How the software of devices asks to join, which decides how long a network needs where all its devices come back at once. The
- * specification leaves it open but for how much they may ask (`join-allowance.ts`).
+ * Join retry strategies of LoRaWAN device stacks, which determine recovery time when all devices reboot at once. The specification limits
+ * only the airtime (`joining.ts`).
  */
 const S = 1_000_000;
 const HOUR_US = 3600 * S;
@@ -8,20 +8,20 @@ const HOUR_US = 3600 * S;
 interface DeviceStack {
   readonly summary: string;
   readonly source: string;
-  /** So long a device waits at most between its boot and its first request, µs. */
+  /** Maximum delay from boot to the first Join-Request, µs. */
   readonly firstWithinUs: number;
-  /** Until so long after the boot requests go at several data rates, µs, and then at the slowest. */
+  /** Time after boot during which requests vary their data rate, µs; then they use the slowest. */
   readonly variesRateUs: number;
   /**
-   * From the second window of a request to the next one, µs.
-   * @param random 0 to 1
-   * @param airtimeUs of a request
-   * @param upUs since the boot
+   * Delay from a request's RX2 window to the next request, µs.
+   * @param random in [0, 1)
+   * @param airtimeUs of one request
+   * @param upUs time since boot
    */
   againAfterUs(random: number, airtimeUs: number, upUs: number): number;
 }
 
-/** An accept in the second window, at spreading factor 12 (Semtech AN1200.13). */
+/** Join-Accept in RX2 at SF12 (Semtech AN1200.13). */
 const ACCEPT_US = 1_810_432;
 
 export const deviceStacks = {
@@ -31,8 +31,8 @@ export const deviceStacks = {
     firstWithinUs: 0,
     variesRateUs: 0,
     /**
-     * Devices that came back at one instant must not go on asking at one instant (LoRaWAN 1.0.3, clause 7). LoRaMac-node leaves that
-     * to applications; this is its own for confirmed messages (RETRANSMIT_TIMEOUT).
+     * Retries must be desynchronised (LoRaWAN 1.0.3, clause 7). LoRaMac-node leaves that to the application, so this uses its
+     * RETRANSMIT_TIMEOUT for confirmed messages.
      */
     againAfterUs: (random) => Math.max(ACCEPT_US, S + Math.floor(2 * S * random)),
   },
@@ -54,8 +54,8 @@ export const deviceStacks = {
 export type DeviceStackName = keyof typeof deviceStacks;
 
 /**
- * The next data rate out of shares, and what is left of these: any of those left is as likely, and all begin anew when none is.
- * @param shares by data rate; not all 0
+ * Draws uniformly among the data rates with quota left, and returns the remaining quotas. They reset when all are used.
+ * @param shares quota per data rate; not all 0
  */
 export function takeRate(
   shares: readonly number[],

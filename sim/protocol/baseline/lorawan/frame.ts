@@ -1,43 +1,42 @@
 /**
- * Data frames of LoRaWAN 1.0.4 (clause 4), as devices and gateways exchange them.
+ * LoRaWAN 1.0.4 frame codec. Data frames (clause 4):
  *
  * | offset | size | field | little-endian |
  * |---|---|---|---|
- * | 0 | 1 | MHDR | kind of frame in the upper three bits |
- * | 1 | 4 | DevAddr | the device that sends it, or that it is for |
- * | 5 | 1 | FCtrl | flags; in the lower four bits the length of FOpts |
- * | 6 | 2 | FCnt | lower half of the counter of that direction |
- * | 8 | n | FOpts | commands for the link: `link-settings.ts` |
- * | 8 + n | 1 or 0 | FPort | left out where there is no payload |
+ * | 0 | 1 | MHDR | message type in the top three bits |
+ * | 1 | 4 | DevAddr | device address |
+ * | 5 | 1 | FCtrl | flags; FOpts length in the low four bits |
+ * | 6 | 2 | FCnt | low 16 bits of the frame counter |
+ * | 8 | n | FOpts | MAC commands: `link-settings.ts` |
+ * | 8 + n | 1 or 0 | FPort | omitted without a payload |
  * | 9 + n | m | FRMPayload | |
- * | last | 4 | MIC | integrity code |
+ * | last | 4 | MIC | |
  *
- * Devices encrypt the payload, which changes no length. Here it stays plain, and the integrity code is zeros.
+ * Encryption does not change the length, so the payload stays plain and the MIC is zero.
  */
 
 export interface DataFrame {
   readonly direction: "up" | "down";
-  /** Whether it asks for an acknowledgement. */
   readonly isConfirmed: boolean;
   readonly device: number;
-  /** Whether it acknowledges the last frame of the other direction. */
+  /** The ACK bit. */
   readonly acknowledges: boolean;
-  /** Whether the network server chooses how the device sends (ADR). */
+  /** The ADR bit. */
   readonly isAdaptive?: true | undefined;
-  /** Whether the device asks for any answer, since it has had none for long (ADRACKReq). */
+  /** The ADRACKReq bit. */
   readonly asksForAnswer?: true | undefined;
-  /** 0 to 65535. */
+  /** FCnt, 0 to 65535. */
   readonly counter: number;
-  /** Commands for the link, 15 bytes at most. */
+  /** FOpts: MAC commands, at most 15 bytes. */
   readonly options?: Uint8Array | undefined;
-  /** `undefined`: it only acknowledges. */
+  /** `undefined` for a frame without payload. */
   readonly port: number | undefined;
   readonly payload: Uint8Array;
 }
 
-/** Of a frame with a payload, all beside it. */
+/** Header, FPort and MIC. */
 export const OVERHEAD_BYTES = 13;
-/** Frame counters travel in 16 bits. */
+/** FCnt is 16 bits on the air. */
 export const COUNTERS = 65_536;
 
 const INTEGRITY_BYTES = 4;
@@ -46,7 +45,7 @@ const ADAPTIVE = 0x80;
 const ASKS_FOR_ANSWER = 0x40;
 const ACKNOWLEDGES = 0x20;
 const OPTIONS_LENGTH = 0x0f;
-/** By the upper three bits of the first byte; the others join, or are proprietary. */
+/** Indexed by MType; the others are join or proprietary frames. */
 const KINDS: readonly (Pick<DataFrame, "direction" | "isConfirmed"> | undefined)[] = [
   undefined,
   undefined,
@@ -79,7 +78,7 @@ export function encodeFrame(frame: DataFrame): Uint8Array {
   return bytes;
 }
 
-/** The frame in these bytes; `undefined` where they hold none that carries data. Never throws. The payload is a view of them. */
+/** Decodes a data frame; `undefined` for anything else. Never throws. The payload is a view of `bytes`. */
 export function decodeFrame(bytes: Uint8Array): DataFrame | undefined {
   if (bytes.length < OPTIONS_AT + INTEGRITY_BYTES) return undefined;
   const isFirstVersion = (bytes[0] & ((1 << KIND_SHIFT) - 1)) === 0;

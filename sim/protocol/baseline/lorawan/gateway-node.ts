@@ -1,4 +1,4 @@
-/** A gateway of LoRaWAN: it passes on what it hears to the network server, and sends what that tells it to. */
+/** A LoRaWAN gateway: forwards uplinks to the network server and transmits its downlinks. */
 
 import type { LorawanHost } from "../../../base/lorawan-radio.ts";
 import type { Address, PlainData } from "../../../host.ts";
@@ -9,18 +9,18 @@ import type { LorawanNetwork } from "./network.ts";
 import { NetworkServer, type Reception, SERVER_TIMER } from "./network-server.ts";
 
 type GatewayState = {
-  /** `null`: as after the first boot. */
+  /** `null` for a first boot. */
   readonly reporter: PlainData;
   readonly server: PlainData;
 };
 
-/** The network server and its data base are elsewhere: a gateway that restarts has lost only what it was passing on. */
+/** The state that survives a reboot. The network server is remote, so only pending uplinks are lost. */
 export function storedOfGateway(state: PlainData): PlainData {
   const { server } = state as GatewayState;
   return { reporter: null, server: { ...(server as { readonly [key: string]: PlainData }), pending: [] } };
 }
 
-/** Where nothing measures a signal, all gateways hear equally well. */
+/** Without an SNR model, all gateways rank equally. */
 const UNKNOWN_SIGNAL_DB = 0;
 
 export class LorawanGatewayNode extends ReportingNode<LorawanHost> {
@@ -38,7 +38,7 @@ export class LorawanGatewayNode extends ReportingNode<LorawanHost> {
     this.reporter.start();
   }
 
-  /** Frames of other gateways are nothing to it. */
+  /** Ignores other gateways' downlinks. */
   override onFrame(bytes: Uint8Array, from: Address): void {
     const join = decodeJoin(bytes);
     const frame = decodeFrame(bytes);

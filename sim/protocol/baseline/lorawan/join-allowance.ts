@@ -1,12 +1,12 @@
 /**
- * For how long a device may ask to join, so that a network survives that all its devices come back at once (LoRaWAN 1.0.3, clause 7).
- * As in LoRaMac-node v4.7 (RegionCommon.c: `UpdateTimeCredits`) what a period allows may be spent at once.
+ * Airtime budget for Join-Requests, which protects a network when all devices reboot (LoRaWAN 1.0.3, clause 7). As in LoRaMac-node v4.7
+ * (RegionCommon.c: `UpdateTimeCredits`), a period's budget may be spent at once.
  */
 
 const S = 1_000_000;
 const HOUR_US = 3600 * S;
 const DAY_US = 24 * HOUR_US;
-/** When the periods after a boot begin, and what may be sent in each; the last one comes again every day. */
+/** Start after boot and budget of each period; the latest repeats daily. */
 const PERIODS = [
   { fromUs: 11 * HOUR_US, mostUs: 8.7 * S },
   { fromUs: HOUR_US, mostUs: 36 * S },
@@ -15,7 +15,7 @@ const PERIODS = [
 
 export type JoinAllowance = {
   readonly bootedUs: number;
-  /** When the period began in which the device asked last, from the boot on, µs, and for how long it asked in it. */
+  /** Start of the last request's period, µs since boot, and the airtime used in it. */
   readonly periodUs: number;
   readonly spentUs: number;
 };
@@ -24,7 +24,7 @@ export function allowanceFrom(bootedUs: number): JoinAllowance {
   return { bootedUs, periodUs: 0, spentUs: 0 };
 }
 
-/** What is left after a request that is on the air for so long; `undefined`: the device may not send it now. */
+/** The budget after one more request; `undefined` if it would be exceeded. */
 export function spend(before: JoinAllowance, airtimeUs: number, nowUs: number): JoinAllowance | undefined {
   const { bootedUs } = before;
   const upUs = nowUs - bootedUs;

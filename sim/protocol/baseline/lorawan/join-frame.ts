@@ -1,13 +1,13 @@
 /**
- * The frames by which devices join a network over the air (LoRaMac-node v4.7, LoRaMacSerializer.c and LoRaMacParser.c). As in data frames, the integrity code is
- * left empty, and nothing is encrypted. Numbers are little-endian; what is not named is zero.
+ * OTAA join frames (LoRaMac-node v4.7, LoRaMacSerializer.c and LoRaMacParser.c): little-endian and unencrypted. The MIC and unused fields
+ * are zero.
  *
- * | Request, 23 bytes | | Accept, 33 bytes | |
- * | ----------------- |-| ---------------- |-|
+ * | Offset | Join-Request, 23 bytes | Offset | Join-Accept, 33 bytes |
+ * |---|---|---|---|
  * | 0 | MHDR: 0 | 0 | MHDR: 0x20 |
- * | 1 | JoinEUI, 8 bytes | 1 | JoinNonce and NetID, 6 bytes |
- * | 9 | DevEUI, 8 bytes: here the address that the device will have | 7 | DevAddr, 4 bytes |
- * | 17 | DevNonce, 2 bytes: how many requests went before | 11 | settings, 2 bytes, and channels, 16 bytes |
+ * | 1 | JoinEUI, 8 bytes | 1 | JoinNonce, NetID, 6 bytes |
+ * | 9 | DevEUI, 8 bytes (here the DevAddr) | 7 | DevAddr, 4 bytes |
+ * | 17 | DevNonce, 2 bytes (request count) | 11 | settings 2, channels 16 bytes |
  * | 19 | MIC, 4 bytes | 29 | MIC, 4 bytes |
  */
 
@@ -26,7 +26,10 @@ const KINDS = ["request", "accept"] as const;
 const NONCE_AT = 17;
 const NONCES = 65_536;
 
-/** @param before how many requests the device has sent */
+/**
+ * Encodes a Join-Request.
+ * @param requestCount requests sent so far
+ */
 export function encodeRequest(device: number, before: number): Uint8Array {
   const bytes = encode("request", device);
   new DataView(bytes.buffer).setUint16(NONCE_AT, before % NONCES, true);
@@ -37,7 +40,7 @@ export function encodeAccept(device: number): Uint8Array {
   return encode("accept", device);
 }
 
-/** What these bytes say; `undefined` where they are no such frame. Never throws. */
+/** Decodes a join frame; `undefined` for anything else. Never throws. */
 export function decodeJoin(bytes: Uint8Array): JoinFrame | undefined {
   const kind = KINDS.find((one) => LAYOUTS[one].header === bytes[0] && LAYOUTS[one].bytes === bytes.length);
   if (kind === undefined) return undefined;

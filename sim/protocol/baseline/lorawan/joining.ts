@@ -1,6 +1,6 @@
 /**
- * How a device joins its network over the air (OTAA): it asks again and again, as its software does (`device-stacks.ts`), until it is
- * accepted or has asked for as long as it may, and then whenever it has something to send.
+ * Over-the-air activation (OTAA) on a device. It retries by its stack's strategy (`device-stacks.ts`) until accepted or out of airtime
+ * budget, and after that whenever it has data to send.
  */
 import type { LorawanHost } from "../../../base/lorawan-radio.ts";
 import type { PlainData } from "../../../host.ts";
@@ -11,30 +11,30 @@ import { FIRST_SETTINGS } from "./link-settings.ts";
 import { UPLINK_TIMER } from "./uplinks.ts";
 
 const US_PER_S = 1_000_000;
-/** From the end of a request to the second window (LoRaMac-node v4.7, RegionCommon.h: JOIN_ACCEPT_DELAY2). */
+/** From the end of a request to RX2 (LoRaMac-node v4.7, RegionCommon.h). */
 const SECOND_WINDOW_US = 6 * US_PER_S;
 const TOKEN = 0;
 
 type JoiningState = {
   readonly isJoined: boolean;
   readonly requests: number;
-  /** Whether it waits for an answer. */
+  /** Whether a Join-Accept is awaited. */
   readonly isAsking: boolean;
-  /** `null`: it has not asked since it booted. */
+  /** `null` until joining starts after a boot. */
   readonly allowance: JoinAllowance | null;
-  /** The data rate of the last request, and how many are left by data rate before they begin anew. */
+  /** Data rate of the last request, and remaining quota per data rate. */
   readonly dataRate: number;
   readonly ratesLeft: readonly number[];
 };
 
 const AS_BOOTED = { isAsking: false, allowance: null, dataRate: FIRST_SETTINGS.dataRate, ratesLeft: [] } as const;
 
-/** That of a device which has a session, or has to ask for one as it boots. */
+/** Join state at first boot, with or without a session. */
 export function joiningAtFirst(isJoined: boolean): PlainData {
   return { isJoined, requests: 0, ...AS_BOOTED };
 }
 
-/** What is left of such a state where the session was lost: which requests were used up. */
+/** Join state after losing the session: only the request count (DevNonce) remains. */
 export function withoutSession(state: PlainData): PlainData {
   const { requests } = state as JoiningState;
   return { isJoined: false, requests, ...AS_BOOTED };
@@ -51,7 +51,6 @@ export class Joining {
   #dataRate: number;
   #ratesLeft: readonly number[];
 
-  /** @param device its address */
   constructor(host: LorawanHost, device: number, stack: DeviceStackName, state: PlainData) {
     const { isJoined, requests, isAsking, allowance, dataRate, ratesLeft } = state as JoiningState;
     this.#host = host;
@@ -69,12 +68,12 @@ export class Joining {
     return this.#isJoined;
   }
 
-  /** With which data rate a device that was accepted goes on: that of its request. */
+  /** Data rate of the last request, which the device keeps after joining. */
   get dataRate(): number {
     return this.#dataRate;
   }
 
-  /** The device boots without a session. */
+  /** Starts joining after a boot without a session. */
   start(): void {
     const { firstWithinUs } = deviceStacks[this.#stack];
     this.#host.setServer?.(undefined);
@@ -85,7 +84,7 @@ export class Joining {
     else this.ask();
   }
 
-  /** Asks, unless the device does so already, or may not now. */
+  /** Sends a Join-Request unless one is pending or the budget is spent. */
   ask(): void {
     if (this.#isAsking || this.#allowance === null) return;
     this.#chooseRate();
@@ -96,14 +95,14 @@ export class Joining {
     this.#host.broadcast(encodeRequest(this.#device, this.#requests++), TOKEN);
   }
 
-  /** A request is over, and the windows follow. */
+  /** Schedules the retry after a request's receive windows. */
   transmitted(): void {
     const { againAfterUs } = deviceStacks[this.#stack];
     const againUs = againAfterUs(this.#host.random(), this.#requestUs, this.#upUs);
     this.#host.setTimer(UPLINK_TIMER, SECOND_WINDOW_US + againUs);
   }
 
-  /** No answer came. */
+  /** No Join-Accept arrived. */
   onTimer(): void {
     this.#isAsking = false;
     this.ask();
@@ -127,7 +126,6 @@ export class Joining {
     } satisfies JoiningState;
   }
 
-  /** How long a request is on the air. */
   get #requestUs(): number {
     return this.#host.airtimeUs?.(REQUEST_BYTES) ?? 0;
   }

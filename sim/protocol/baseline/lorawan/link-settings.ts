@@ -1,18 +1,18 @@
 /**
- * How a device sends, and how its network server tells it to send otherwise: LinkADRReq and LinkADRAns (LoRaWAN 1.0.4, clause
- * 5.2). Devices take all that they are asked for.
+ * A device's transmit settings, and the MAC commands LinkADRReq and LinkADRAns that change them (LoRaWAN 1.0.4, clause 5.2). Devices accept
+ * every request.
  */
 
 export type LinkSettings = {
   /** 0 is the slowest. */
   readonly dataRate: number;
-  /** 0 is full power, and each further one 2 dB less. */
+  /** TXPower index: 0 is full power, each step 2 dB less. */
   readonly power: number;
-  /** How often a message is sent at most (NbTrans). */
+  /** Maximum transmissions per message (NbTrans). */
   readonly transmissions: number;
 };
 
-/** Those of a device that has just joined (LoRaMac-node v4.7, RegionEU868.h: DEFAULT_DATARATE and DEFAULT_TX_POWER). */
+/** Settings after joining (LoRaMac-node v4.7, RegionEU868.h: DEFAULT_DATARATE and DEFAULT_TX_POWER). */
 export const FIRST_SETTINGS: LinkSettings = { dataRate: 0, power: 0, transmissions: 1 };
 
 const LINK_ADR = 0x03;
@@ -26,7 +26,7 @@ export function requestFor({ dataRate, power, transmissions }: LinkSettings): Ui
   return Uint8Array.of(LINK_ADR, (dataRate << 4) | power, CHANNELS, 0, transmissions);
 }
 
-/** What a request asks for; `undefined` where these bytes are none. */
+/** Decodes a LinkADRReq; `undefined` for anything else. */
 export function requestIn(options: Uint8Array | undefined): LinkSettings | undefined {
   if (options?.length !== REQUEST_BYTES || options[0] !== LINK_ADR) return undefined;
   return { dataRate: options[1] >> 4, power: options[1] & 0x0f, transmissions: Math.max(1, options[4] & 0x0f) };

@@ -1,23 +1,23 @@
 /**
- * A device's side of adaptive data rates: it sends as its network server tells it, and by itself stronger and slower where that
- * has been silent for long (LoRaMac-node v4.7, LoRaMacAdr.c).
+ * Device side of adaptive data rate (ADR): applies the server's settings, and backs off to more power and slower rates when downlinks stop
+ * (LoRaMac-node v4.7, LoRaMacAdr.c).
  */
 import type { LorawanHost, LorawanRadio } from "../../../base/lorawan-radio.ts";
 import type { DataFrame } from "./frame.ts";
 import { ACCEPTED, FIRST_SETTINGS, type LinkSettings, requestIn } from "./link-settings.ts";
 
-/** Messages without an answer until a device asks for one, and from there to each further step (REGION_COMMON_DEFAULT_ADR_ACK_…). */
+/** Uplinks before setting ADRACKReq, and between back-off steps (REGION_COMMON_DEFAULT_ADR_ACK_…). */
 const PATIENCE = { limit: 64, delay: 32 } as const;
 
 export type LinkState = {
   readonly settings: LinkSettings;
-  /** Messages since the server was last heard. */
+  /** Uplinks since the last downlink (ADR_ACK_CNT). */
   readonly unanswered: number;
   readonly owesAnswer: boolean;
 };
 
 export class Link {
-  /** `undefined`: the device keeps its data rate. */
+  /** `undefined` if ADR is off. */
   readonly #radio: LorawanRadio | undefined;
   #settings: LinkSettings;
   #unanswered: number;
@@ -30,17 +30,23 @@ export class Link {
     this.#owesAnswer = saved?.owesAnswer ?? false;
   }
 
-  /** How often a message is sent at most, as far as the server decides. */
+  /** NbTrans as set by the server. */
   get transmissions(): number {
     return this.#settings.transmissions;
   }
 
-  /** The device boots, or has joined. @param dataRate with which it goes on; left out: as before */
+  /**
+   * Applies the settings at boot or after joining.
+   * @param dataRate defaults to the previous one
+   */
   start(dataRate = this.#settings.dataRate): void {
     this.#apply({ ...this.#settings, dataRate });
   }
 
-  /** What the next message says of the link. @param hasRoom whether an answer to the server fits in */
+  /**
+   * ADR fields of the next uplink.
+   * @param hasRoom whether a LinkADRAns fits
+   */
   next(hasRoom: boolean): Pick<DataFrame, "isAdaptive" | "asksForAnswer" | "options"> {
     if (this.#radio === undefined) return {};
     this.#fallBack();
@@ -51,7 +57,6 @@ export class Link {
     return { isAdaptive: true, asksForAnswer, options: ACCEPTED };
   }
 
-  /** The server has sent a frame. */
   heard({ options }: DataFrame): void {
     this.#unanswered = 0;
     const asked = requestIn(options);

@@ -1,4 +1,4 @@
-/** LoRaWAN as a scenario names it: devices, gateways, and a network server with an MQTT broker behind it. */
+/** LoRaWAN protocol definition: end devices, gateways, and a network server with an MQTT broker behind it. */
 import type { Protocol } from "../../../host.ts";
 import { FORWARDING_FACTS, OVERFLOW_FACT } from "../../mesh/facts.ts";
 import {
@@ -39,7 +39,7 @@ function build(values: LorawanValues, context: ProtocolContext): Protocol {
   };
 }
 
-/** @throws ProtocolSettingError where nodes are to hear each other, or there is no gateway */
+/** @throws ProtocolSettingError unless a gateway exists and is the only subscriber */
 function checkAudience({ audience, gateways }: ProtocolContext): void {
   if (audience !== "sink")
     throw new ProtocolSettingError(
@@ -52,8 +52,8 @@ function checkAudience({ audience, gateways }: ProtocolContext): void {
 }
 
 /**
- * The most that a message may say, bytes; `undefined`: as much as it likes.
- * @throws ProtocolSettingError where that is too little for a reading, or for the longest of all texts
+ * Maximum payload, bytes; `undefined` if unlimited.
+ * @throws ProtocolSettingError if a reading or the longest text does not fit
  */
 function payloadLimit(values: LorawanValues, context: ProtocolContext): number | undefined {
   const frameBytes = context.lorawanFrameBytes?.();
@@ -69,7 +69,7 @@ function payloadLimit(values: LorawanValues, context: ProtocolContext): number |
   );
 }
 
-/** All texts, or a reading like most. */
+/** All texts, or one typical reading. */
 function readingsLike(context: ProtocolContext): readonly Reading[] {
   const usual = usualReading(context);
   return context.texts === undefined ? [usual] : context.texts.texts.map((_, value) => ({ ...usual, value }));
@@ -95,7 +95,7 @@ function networkOf(values: LorawanValues, context: ProtocolContext): LorawanNetw
   };
 }
 
-/** Of a report with one reading. */
+/** Payload size of one typical reading. */
 function payloadBytes(values: LorawanValues, context: ProtocolContext): number {
   return encodeReadings([usualReading(context)], writtenAs(values, context)).length;
 }

@@ -1,6 +1,5 @@
 /**
- * MQTT on LoRa: nodes have no room for TCP there. They speak LoRaWAN, and MQTT begins behind the network server, which makes
- * messages of what they send.
+ * MQTT scenarios on LoRa radios. TCP does not fit there, so nodes use LoRaWAN and the network server publishes their uplinks to the broker.
  */
 import type { Parameters, Values } from "../../../base/parameters.ts";
 import { type ProtocolContext, type ProtocolModel, ProtocolSettingError } from "../../mesh/protocol-model.ts";
@@ -11,7 +10,10 @@ import { LORAWAN_PARAMETERS, type LorawanValues } from "./settings.ts";
 const ABOUT =
   "On LoRa, MQTT begins behind the network server of LoRaWAN: nodes send bare values without TCP, and the server publishes them. Of MQTT's settings, qos: 1 stands for confirmed messages; topic, payload (but for code), keepAlive and what else concerns a client's connection change nothing on the air.";
 
-/** Adds to a variant of MQTT what it is on LoRa. @param deltaOf its deadband, where it has one */
+/**
+ * Wraps an MQTT variant so that it runs as LoRaWAN on LoRa.
+ * @param deltaOf returns its deadband, if any
+ */
 export function alsoOnLora<G extends Parameters>(
   model: ProtocolModel<G>,
   deltaOf: (values: Values<G>) => number | undefined,
@@ -33,7 +35,7 @@ function isLora({ symbolUs }: ProtocolContext): boolean {
   return symbolUs !== undefined;
 }
 
-/** @throws ProtocolSettingError where subscribers are to be told of lost connections */
+/** @throws ProtocolSettingError for `will` or `only`, which LoRaWAN cannot support */
 function lorawanSettings(
   { qos, will, batch, unit, decimals, payload: asked, only }: MqttValues & { readonly only?: "urgent" | undefined },
   delta: number | undefined,
@@ -50,7 +52,7 @@ function lorawanSettings(
       ["will"],
       "write will: off",
     );
-  // Readings that wait say when they were taken.
+  // Batched readings need timestamps.
   const payload = asked === "code" ? asked : batch === "off" ? "float" : "binary";
   const { networkServer, deviceStack, queueMessages } = LORAWAN_PARAMETERS;
   return {

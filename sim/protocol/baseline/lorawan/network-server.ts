@@ -1,9 +1,6 @@
 /**
- * The network server: it hands each message once to the MQTT broker behind it, however many gateways heard it, and has the one
- * that heard it best acknowledge it.
- *
- * Every gateway has a copy of it. All copies learn of all receptions, and so come to the same decisions; what is to be done at a
- * gateway is done by its own.
+ * The LoRaWAN network server: deduplicates uplinks, publishes them to the MQTT broker, and answers through the gateway with the best SNR.
+ * Each gateway runs a replica. All replicas see all receptions and reach the same decisions, and each acts only for its own gateway.
  */
 import { isSameBytes } from "../../../base/bytes.ts";
 import type { LorawanHost, LorawanRadio } from "../../../base/lorawan-radio.ts";
@@ -24,26 +21,26 @@ export type Reception = {
   readonly bytes: Uint8Array;
 };
 
-/** A transmission that other gateways may still tell of. */
+/** An uplink within its deduplication window. */
 type Pending = {
   readonly best: Reception;
-  /** Where an answer goes from here; `null`: this gateway did not hear it. */
+  /** The sender's link address; `null` if this gateway did not receive the frame. */
   readonly from: Address | null;
   readonly dueUs: number;
 };
 
 type DeviceRecord = {
-  /** Of its newest message. */
+  /** FCnt of the newest uplink. */
   readonly counter: number;
   readonly newestMs: number;
-  /** Of the next frame to it. */
+  /** FCnt of the next downlink. */
   readonly downCounter: number;
-  /** `null`: it keeps its data rate. */
+  /** `null` if ADR is off. */
   readonly link: ServedLink | null;
 };
 
 type ServedLink = LinkRecord & {
-  /** How the device is to send. */
+  /** The settings requested by ADR. */
   readonly asked: LinkSettings;
 };
 
@@ -54,9 +51,9 @@ type ServerState = {
 
 export const SERVER_TIMER = 0;
 
-/** So long the server waits for other gateways (brocaar/chirpstack-network-server, root.go: deduplication_delay). */
+/** Deduplication window (brocaar/chirpstack-network-server, root.go: deduplication_delay). */
 const DEDUPLICATION_US = 200_000;
-/** Every message takes one transmission from the device to a gateway. */
+/** Every uplink is a single hop. */
 const HOPS = 1;
 const NOTHING = new Uint8Array(0);
 const NEW_DEVICE: DeviceRecord = { counter: -1, newestMs: 0, downCounter: 0, link: null };
@@ -69,7 +66,7 @@ export class NetworkServer {
   /** By address. */
   readonly #devices: Map<number, DeviceRecord>;
 
-  /** @param host of its gateway */
+  /** @param host the host of this replica's gateway */
   constructor(host: LorawanHost, network: LorawanNetwork, state?: PlainData) {
     const saved = state as ServerState | undefined;
     this.#host = host;
@@ -79,12 +76,15 @@ export class NetworkServer {
     this.#devices = new Map(saved?.devices);
   }
 
-  /** Its gateway boots: what it awaited was long ago. */
+  /** Processes pending uplinks after the gateway boots. */
   start(): void {
     if (this.#pending.length > 0) this.onTimer();
   }
 
-  /** A gateway received a frame. @param from who sent it, where it was this gateway */
+  /**
+   * Records a reception by any gateway.
+   * @param from the sender, if this gateway received it
+   */
   take(reception: Reception, from: Address | undefined): void {
     const known = this.#pending.find(({ best }) => isSameBytes(best.bytes, reception.bytes));
     if (known === undefined) {
@@ -98,7 +98,7 @@ export class NetworkServer {
     this.#pending = this.#pending.map((one) => (one === known ? updated : one));
   }
 
-  /** The oldest transmission has been waited for. */
+  /** Processes uplinks whose deduplication window has ended. */
   onTimer(): void {
     const nowUs = this.#host.clockUs();
     const due = this.#pending.filter(({ dueUs }) => dueUs <= nowUs);
@@ -121,7 +121,7 @@ export class NetworkServer {
     else this.#serve(name, frame!, best, from);
   }
 
-  /** A device asks to join: its counters begin anew. */
+  /** Resets the device's frame counters and sends a Join-Accept. */
   #admit(device: number, { gateway }: Reception, from: Address | null): void {
     this.#devices.set(device, { ...NEW_DEVICE, newestMs: this.#devices.get(device)?.newestMs ?? 0 });
     if (from !== null && gateway === this.#host.name) this.#host.send(from, encodeAccept(device), 0);
@@ -144,13 +144,12 @@ export class NetworkServer {
     if (isAnswered && isBestHere && from !== null) this.#answer(frame, before.downCounter, wanted, from);
   }
 
-  /** What follows from a new message for how its device is to send. */
   #adapt(before: ServedLink | null, { counter, options }: DataFrame, best: Reception): ServedLink | null {
     if (this.#radio === undefined) return null;
     const { signalToNoiseDb, dataRate } = best;
     let current = before?.current ?? FIRST_SETTINGS;
     if (before !== null && isAccepted(options)) current = before.asked;
-    // A device that goes back to a slower data rate by itself has gone back to full power before.
+    // ADR back-off restores full power before lowering the data rate.
     if (dataRate !== current.dataRate)
       current = { ...current, dataRate, power: dataRate < current.dataRate ? 0 : current.power };
     const isChanged = before === null || !isSameSetting(current, before.current);
@@ -160,7 +159,7 @@ export class NetworkServer {
     return { current, heard, asked };
   }
 
-  /** Hands readings to the broker, if that is to be done here. Returns the time of the newest, ms. */
+  /** Publishes the readings if this replica is responsible. Returns the newest timestamp, ms. */
   #publish(name: string, { payload }: DataFrame, newestMs: number, isDoneHere: boolean): number {
     const { format } = this.#network.reporter;
     const readings = decodeReadings(payload, format, name, (origin, value) =>
@@ -175,7 +174,7 @@ export class NetworkServer {
     return readings.reduce((newest, { timestampMs }) => Math.max(newest, timestampMs), newestMs);
   }
 
-  /** The device listens for it in its next window. @param wanted how it is to send from now on */
+  /** Sends an ACK or LinkADRReq for the device's next receive window. */
   #answer({ device, isConfirmed }: DataFrame, counter: number, wanted: LinkSettings | undefined, to: Address): void {
     const options = wanted && requestFor(wanted);
     const frame = { direction: "down", isConfirmed: false, port: undefined, payload: NOTHING } as const;
@@ -183,13 +182,13 @@ export class NetworkServer {
   }
 }
 
-/** Of gateways that heard a frame equally well, the first by name. */
+/** Higher SNR wins; ties go by gateway name. */
 function isBetter(one: Reception, other: Reception): boolean {
   if (one.signalToNoiseDb !== other.signalToNoiseDb) return one.signalToNoiseDb > other.signalToNoiseDb;
   return one.gateway < other.gateway;
 }
 
-/** Counters turn over: one is later than another if it is less than half a turn ahead. */
+/** Serial number comparison of 16-bit frame counters. */
 function isLater(counter: number, than: number): boolean {
   const ahead = (counter - than + COUNTERS) % COUNTERS;
   return ahead > 0 && ahead < COUNTERS / 2;

@@ -1,30 +1,29 @@
 /**
- * How network servers choose data rate, power and repeats for each device, from how well they hear it and which messages they
- * miss. Each server is an entry; a later version that decides otherwise is a new one.
+ * ADR algorithms of network servers: choose each device's data rate, power and NbTrans from SNR and loss. A server version that behaves
+ * differently gets its own entry.
  */
 import type { DataRates } from "../../../base/lorawan-radio.ts";
 import { COUNTERS } from "./frame.ts";
 import type { LinkSettings } from "./link-settings.ts";
 
-/** A message as the gateway that heard it best received it. */
+/** An uplink's FCnt and best SNR. */
 export type HeardMessage = readonly [counter: number, signalToNoiseDb: number];
 
-/** What a server knows of a device's link. */
+/** A server's view of one device's link. */
 export type LinkRecord = {
-  /** How the device sends. */
   readonly current: LinkSettings;
-  /** The last {@link HISTORY} messages since that changed, the oldest first; never empty. */
+  /** The last {@link HISTORY} uplinks with these settings, oldest first; never empty. */
   readonly heard: readonly HeardMessage[];
 };
 
 interface ServerModel {
   readonly summary: string;
   readonly source: string;
-  /** How the device is to send from now on. */
+  /** The device's next settings. */
   choose(link: LinkRecord, rates: DataRates): LinkSettings;
 }
 
-/** Messages by which servers judge a link (recentUplinkCount; required_history_count). */
+/** Uplinks that ADR considers (recentUplinkCount; required_history_count). */
 export const HISTORY = 20;
 const POWER_STEP_DB = 2;
 const MOST_TRANSMISSIONS = 3;
@@ -44,13 +43,13 @@ export const networkServers = {
 
 export type NetworkServerName = keyof typeof networkServers;
 
-/** How far the strongest message stood above what its data rate needs, dB. */
+/** Best SNR above the data rate's demodulation floor, dB. */
 function marginDb({ current, heard }: LinkRecord, { thresholdsDb }: DataRates): number {
   const best = heard.reduce((most, [, signalToNoiseDb]) => Math.max(most, signalToNoiseDb), Number.NEGATIVE_INFINITY);
   return best - thresholdsDb[current.dataRate];
 }
 
-/** How many messages a server missed between the first and the last that it heard. */
+/** Uplinks lost between the first and last received. */
 function missed(heard: readonly HeardMessage[]): number {
   return spanOf(heard) - heard.length;
 }
@@ -60,7 +59,7 @@ function spanOf(heard: readonly HeardMessage[]): number {
   return ((last - first + COUNTERS) % COUNTERS) + 1;
 }
 
-/** Adds to the margin where few messages were heard. */
+/** Extra margin while the history is short. */
 const UNSURE_DB = 2.5;
 const RATE_STEP_DB = 2.5;
 
@@ -79,7 +78,7 @@ function theThingsStack(link: LinkRecord, rates: DataRates): LinkSettings {
   };
 }
 
-/** The weakest power that leaves the margin, or a stronger one where it is missed: but not for little, after few messages. */
+/** The lowest power that keeps the margin. With a short history, small increases are skipped. */
 function weakestWithin(before: number, spareDb: number, weakest: number, isSure: boolean): number {
   let power = weakest;
   while (power > 0 && (power - before) * POWER_STEP_DB > spareDb) power--;
@@ -95,7 +94,7 @@ function theThingsTransmissions(before: number, heard: readonly HeardMessage[]):
   return lost < 0.3 ? 2 + Math.trunc(before / 2) : MOST_TRANSMISSIONS;
 }
 
-/** By the share of messages missed, up to so much: what follows 1, 2 and 3 transmissions. */
+/** By upper bound on the loss ratio: the next NbTrans after 1, 2 and 3. */
 const CHIRPSTACK_TRANSMISSIONS = [
   [0.05, [1, 1, 2]],
   [0.1, [1, 2, 3]],

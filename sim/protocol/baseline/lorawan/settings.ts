@@ -1,4 +1,4 @@
-/** The settings of LoRaWAN, as data. What MQTT has as well is the same there. */
+/** LoRaWAN settings and network configuration. Settings shared with MQTT have the same meaning. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import { DELTA_PARAMETER, MQTT_PARAMETERS } from "../mqtt/settings.ts";
 import { type DeviceStackName, deviceStacks } from "./device-stacks.ts";

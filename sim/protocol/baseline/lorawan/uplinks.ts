@@ -1,6 +1,6 @@
 /**
- * A device's side of LoRaWAN class A: one message at a time is sent, and sent again, and after each transmission the device
- * listens in two windows, in which alone the network can answer.
+ * The LoRaWAN class A MAC of a device. It sends and retransmits one uplink at a time, and can receive only in the two windows after each
+ * transmission.
  */
 import type { LorawanHost } from "../../../base/lorawan-radio.ts";
 import type { PlainData } from "../../../host.ts";
@@ -8,29 +8,28 @@ import { COUNTERS, type DataFrame, encodeFrame } from "./frame.ts";
 import { Link, type LinkState } from "./link.ts";
 import { ACCEPTED } from "./link-settings.ts";
 
-/** The same for all devices of a network. */
 export interface UplinkSettings {
   readonly isConfirmed: boolean;
-  /** How often a message is sent at most; `undefined`: as often as the network server asks for. */
+  /** Maximum transmissions per message; `undefined`: the server's NbTrans. */
   readonly transmissions: number | undefined;
-  /** The most that a frame holds, bytes; `undefined`: there is no limit. */
+  /** Maximum payload, bytes; `undefined` if unlimited. */
   readonly payloadBytes: number | undefined;
-  /** Messages that a device holds at most. */
+  /** Queue capacity. */
   readonly queueMessages: number;
 }
 
 export const UPLINK_TIMER = 0;
 
 const US_PER_S = 1_000_000;
-/** From the end of a transmission to the second window (LoRaMac-node v4.7, RegionCommon.h: RECEIVE_DELAY2). */
+/** From the end of an uplink to RX2 (LoRaMac-node v4.7, RegionCommon.h). */
 const SECOND_WINDOW_US = 2 * US_PER_S;
-/** Six symbols at spreading factor 12: so long a device listens where nothing comes (LoRaMac-node v4.7: MinRxSymbols). */
+/** An empty receive window: six symbols at SF12 (LoRaMac-node v4.7: MinRxSymbols). */
 const WINDOW_US = 196_608;
-/** An acknowledgement in the second window takes so long at most, at spreading factor 12 (Semtech AN1200.13). */
+/** Longest ACK in RX2, at SF12 (Semtech AN1200.13). */
 const ANSWER_US = 1_155_072;
-/** After the second window a device waits for 1 to 3 s before it sends a confirmed message again (RETRANSMIT_TIMEOUT). */
+/** Wait of 1 to 3 s after RX2 before retransmitting a confirmed uplink (RETRANSMIT_TIMEOUT). */
 const RETRY = { leastUs: US_PER_S, spreadUs: 2 * US_PER_S } as const;
-/** Applications may use 1 to 223. */
+/** FPort; applications may use 1 to 223. */
 const PORT = 1;
 
 type UplinkState = {
@@ -42,7 +41,7 @@ type UplinkState = {
   readonly link: LinkState;
 };
 
-/** What is left of such a state where only the session was stored: the counter, and how to send. */
+/** The state kept with a stored session: frame counter and ADR state. */
 export function countersOf(state: PlainData): PlainData {
   const { counter, link } = state as UplinkState;
   return { waiting: [], current: null, sent: 0, counter, token: 0, link };
@@ -54,15 +53,14 @@ export class Uplinks {
   readonly #device: number;
   readonly #link: Link;
   readonly #waiting: Uint8Array[];
-  /** The frame that is sent until it is acknowledged, or has been sent often enough. */
+  /** The frame being sent, until acknowledged or out of transmissions. */
   #current: Uint8Array | undefined;
   #sent: number;
-  /** Of the next message. */
+  /** FCnt of the next uplink. */
   #counter: number;
-  /** Of the transmission that counts. */
+  /** Identifies the current transmission. */
   #token: number;
 
-  /** @param device its address */
   constructor(host: LorawanHost, settings: UplinkSettings, device: number, state?: PlainData) {
     const saved = state as UplinkState | undefined;
     this.#host = host;
@@ -80,7 +78,10 @@ export class Uplinks {
     return this.#waiting.length < this.#settings.queueMessages;
   }
 
-  /** The device boots, and what its radio had is gone, or it has joined. @param dataRate with which it goes on; left out: as before */
+  /**
+   * Resumes sending after a boot or join.
+   * @param dataRate defaults to the previous one
+   */
   start(dataRate?: number): void {
     this.#link.start(dataRate);
     if (this.#current === undefined) this.#next();
@@ -92,7 +93,7 @@ export class Uplinks {
     if (this.#current === undefined) this.#next();
   }
 
-  /** The transmission is over, and the windows follow. What the radio refused counts as sent. */
+  /** Waits out the receive windows. A frame that the radio refused counts as sent. */
   transmitted(token: number): void {
     if (token !== this.#token) return;
     const { isConfirmed } = this.#settings;
@@ -100,7 +101,6 @@ export class Uplinks {
     this.#host.setTimer(UPLINK_TIMER, SECOND_WINDOW_US + (isConfirmed ? retryUs : WINDOW_US));
   }
 
-  /** A frame for this device came in one of the windows. */
   received(frame: DataFrame): void {
     this.#link.heard(frame);
     const { acknowledges } = frame;
@@ -109,7 +109,7 @@ export class Uplinks {
     this.#finish();
   }
 
-  /** The windows are over. */
+  /** The receive windows have closed. */
   onTimer(): void {
     if (this.#current === undefined) return;
     if (this.#sent < (this.#settings.transmissions ?? this.#link.transmissions)) {

@@ -1,12 +1,12 @@
 /**
- * Readings on their way to the gateway: each is sent again until it is acknowledged, the last time as a flood.
- * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), examples/companion_radio/MyMesh.cpp and docs/faq.md §5.3.
+ * Retransmission: a reading is resent until acknowledged, the last time as a flood.
+ * Source: examples/companion_radio/MyMesh.cpp and docs/faq.md §5.3.
  */
 import type { Host, PlainData } from "../../../host.ts";
 import type { MeshCoreReading } from "./contents.ts";
 
 const ATTEMPTS = 4;
-/** `EXPECTED_ACK_TABLE_SIZE`: of older ones, acknowledgements are no longer known. */
+/** `EXPECTED_ACK_TABLE_SIZE`; ACKs for older readings are not recognised. */
 const AWAITED_MAX = 8;
 /** `SEND_TIMEOUT_BASE_MILLIS`, `FLOOD_SEND_TIMEOUT_FACTOR`, `DIRECT_SEND_PERHOP_FACTOR`, `DIRECT_SEND_PERHOP_EXTRA_MILLIS` */
 const BASE_US = 500_000;
@@ -16,18 +16,21 @@ const HOP_US = 250_000;
 
 interface Awaited {
   readonly reading: MeshCoreReading;
-  /** What acknowledges each attempt: the first may be answered after the second was sent. */
+  /** ACK codes of all attempts: the first may be answered after the second was sent. */
   readonly acks: readonly number[];
   readonly dueUs: number;
 }
 
-/** How long an answer may take. @param hops of a direct packet; `undefined`: it is a flood */
+/**
+ * ACK timeout.
+ * @param hops path length of a direct packet; `undefined` for a flood
+ */
 export function timeoutUs(airtimeUs: number, hops: number | undefined): number {
   if (hops === undefined) return BASE_US + FLOOD_AIRTIMES * airtimeUs;
   return BASE_US + (HOP_AIRTIMES * airtimeUs + HOP_US) * (hops + 1);
 }
 
-/** Whether the known path has failed: what is sent now is a flood again. */
+/** Whether this is the last attempt, which drops the known path and floods. */
 export function isLastAttempt({ attempt }: MeshCoreReading): boolean {
   return attempt === ATTEMPTS - 1;
 }
@@ -37,7 +40,7 @@ export class AwaitedReadings {
   readonly #timer: number;
   #awaited: readonly Awaited[];
 
-  /** @param timer the node's timer that is left to it */
+  /** @param timer ID of the node timer to use */
   constructor(host: Host, timer: number, state?: PlainData) {
     this.#host = host;
     this.#timer = timer;
@@ -48,7 +51,7 @@ export class AwaitedReadings {
     this.#wait();
   }
 
-  /** The reading was sent, whether for the first time or again. */
+  /** Records a transmission or retransmission. */
   sent(reading: MeshCoreReading, ack: number, answerUs: number): void {
     const isSame = (one: Awaited) => one.reading.timeS === reading.timeS;
     const acks = [...(this.#awaited.find(isSame)?.acks ?? []), ack];
@@ -57,14 +60,14 @@ export class AwaitedReadings {
     this.#wait();
   }
 
-  /** Returns the reading that was acknowledged, if it was one of this node. */
+  /** Returns the acknowledged reading, if it is this node's. */
   acknowledged(ack: number): MeshCoreReading | undefined {
     const ours = this.#awaited.find((one) => one.acks.includes(ack));
     this.#awaited = this.#awaited.filter((one) => one !== ours);
     return ours?.reading;
   }
 
-  /** Readings whose answer is overdue, as they are sent next. Those sent often enough are given up, and noted. */
+  /** Returns the next attempts of overdue readings. Those out of attempts are dropped and counted. */
   onTimer(): readonly MeshCoreReading[] {
     const nowUs = this.#host.clockUs();
     const overdue = this.#awaited.filter(({ dueUs }) => dueUs <= nowUs);

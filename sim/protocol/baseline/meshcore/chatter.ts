@@ -1,5 +1,5 @@
 /**
- * What a node sends beside readings: adverts, which tell its name, place and key, and what people write.
+ * MeshCore background traffic: adverts (name, position, key) and users' channel texts.
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), examples/simple_repeater/MyMesh.cpp.
  */
 import type { Host, PlainData } from "../../../host.ts";
@@ -9,7 +9,7 @@ import { type Outgoing, PRIORITY } from "./outgoing.ts";
 import { TYPE } from "./packet.ts";
 
 export interface ChatterSettings {
-  /** Time between adverts to everyone, and between those to neighbours, µs; `undefined`: none. */
+  /** Intervals of flooded and zero-hop adverts, µs; `undefined` for none. */
   readonly advertUs: number | undefined;
   readonly localAdvertUs: number | undefined;
   /** Mean time between texts, µs, and their length. */
@@ -54,7 +54,7 @@ export class Chatter {
     text?.start(randomGap);
   }
 
-  /** What is due because of this timer, if it is one of these. */
+  /** Returns the packet due on this timer, if any. */
   onTimer(timer: number): Outgoing | undefined {
     const { advert, localAdvert, text } = this.#recurrences;
     if (timer === TIMERS.text && text?.isDue() === true) {

@@ -1,57 +1,59 @@
 /**
- * What MeshCore's packets hold here. Nothing is encrypted, but everything is as long as if it were: contents fill blocks of 16 bytes
- * after a MAC of 2. Where a receiver would tell the sender by the secret that opens the message, the sender's number lies in the
- * padding.
- * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), docs/payloads.md, src/Mesh.cpp and src/Utils.cpp.
+ * Payloads. Not encrypted, but sized as if they were: a 2-byte MAC, then 16-byte blocks. The firmware identifies the sender by the shared
+ * secret; here its ID is stored in the padding.
+ * Source: docs/payloads.md, src/Mesh.cpp and src/Utils.cpp.
  */
 import { hashOfName } from "../../../base/name-index.ts";
 import { type MeshCorePacket, TYPE } from "./packet.ts";
 
 export interface MeshCoreReading {
-  /** The number of the node whose reading it is. */
+  /** ID of the originating node. */
   readonly from: number;
   /** Seconds since the Unix epoch. */
   readonly timeS: number;
   readonly value: number;
-  /** 0 to 3: how often it was sent before. It makes each a packet of its own. */
+  /** Retry count, 0 to 3; makes each attempt a distinct packet. */
   readonly attempt: number;
-  /** What somebody wrote, instead of a value: 12 bytes or more, of which the last four of the first 12 are left to the sender's number. */
+  /** A user's text instead of a value: at least 12 bytes, of which bytes 8 to 11 hold the sender's ID. */
   readonly text?: Uint8Array | undefined;
 }
 
-/** A path that a receiver tells the sender of a flood, with the acknowledgement; or, the other way, with the sender's number. */
+/** A returned path: from a flood's receiver with the ACK, or in the other direction with the sender's ID. */
 export interface PathReturn {
   readonly path: readonly number[];
   readonly extra: { readonly ack: number } | { readonly from: number };
 }
 
-/** Before a sealed message: hashes of receiver and sender, and the MAC. Before one to a channel: its hash, and the MAC. */
+/** Direct header: destination hash, source hash, MAC. Channel header: channel hash, MAC. */
 const SEALED_BYTES = 4;
 const CHANNEL_BYTES = 3;
 const BLOCK_BYTES = 16;
-/** Key, time and signature of an advert; flags, place and name follow. */
+/** Key, time and signature of an advert; flags, position and name follow. */
 const ADVERT_KEY_BYTES = 32 + 4 + 64;
 const ADVERT_DATA_BYTES = 1 + 8;
 /** `MAX_ADVERT_DATA_SIZE` */
 const ADVERT_DATA_BYTES_MAX = 32;
-/** Where the contents of a reading lie: time, attempt, two bytes of Cayenne's format, value, and the number in the padding. */
+/** Time, attempt, two Cayenne LPP bytes, value, and the sender's ID in the padding. */
 const READING_BYTES = 15;
-/** Before a text: its time and attempt. It begins with the time, and then the sender's number lies in it. */
+/** A text follows time and attempt; it starts with its send time and the sender's ID. */
 const TEXT_AT = 5;
 const TEXT_FROM_AT = TEXT_AT + 8;
-/** What follows the path where it has no acknowledgement: a dummy type before four random bytes, here the number. */
+/** Dummy type after a path without ACK; its four random bytes hold the sender's ID here. */
 const NO_EXTRA = 0xff;
 
 function padded(before: number, bytes: number): Uint8Array {
   return new Uint8Array(before + Math.ceil(bytes / BLOCK_BYTES) * BLOCK_BYTES);
 }
 
-/** A node as paths and messages name it: the first byte of its key, which 0 and 255 are not. */
+/** A node's one-byte hash in paths and headers: the first byte of its key, never 0 or 255. */
 export function hashOf(number: number): number {
   return 1 + (number % 254);
 }
 
-/** @param to the receiver's hash; `undefined`: everyone on the channel */
+/**
+ * Encodes a reading or direct text.
+ * @param to the receiver's hash; `undefined` for the channel
+ */
 export function encodeReading(
   { from, timeS, value, attempt, text }: MeshCoreReading,
   to: number | undefined,
@@ -68,7 +70,7 @@ export function encodeReading(
   return bytes;
 }
 
-/** The text for one node in a packet, or `undefined` where there is none. */
+/** Decodes a direct text; `undefined` for any other packet. */
 export function textIn({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
   if (type !== TYPE.text || payload.length <= SEALED_BYTES + BLOCK_BYTES) return undefined;
   const view = new DataView(payload.buffer, payload.byteOffset + SEALED_BYTES);
@@ -77,7 +79,7 @@ export function textIn({ type, payload }: MeshCorePacket): MeshCoreReading | und
   return { from, timeS: view.getUint32(0, true), value: 0, attempt: view.getUint8(4), text };
 }
 
-/** The reading in a packet, or `undefined` where there is none. */
+/** Decodes a reading; `undefined` for any other packet. */
 export function readingIn({ type, payload }: MeshCorePacket): MeshCoreReading | undefined {
   const start = type === TYPE.groupData ? CHANNEL_BYTES : SEALED_BYTES;
   if ((type !== TYPE.groupData && type !== TYPE.text) || payload.length !== start + BLOCK_BYTES) return undefined;
@@ -88,7 +90,7 @@ export function readingIn({ type, payload }: MeshCorePacket): MeshCoreReading | 
   return { from, timeS: view.getUint32(0, true), value, attempt: view.getUint8(4) };
 }
 
-/** What acknowledges a message: four bytes that follow from it. */
+/** The four-byte ACK code derived from a message. */
 export function ackOf(identity: string): number {
   return hashOfName(identity) >>> 0;
 }
@@ -104,7 +106,10 @@ export function ackIn({ type, payload }: MeshCorePacket): number | undefined {
   return new DataView(payload.buffer, payload.byteOffset).getUint32(0, true);
 }
 
-/** @param to the hash of the node that it is for */
+/**
+ * Encodes a returned path.
+ * @param to the destination's hash
+ */
 export function encodePathReturn({ path, extra }: PathReturn, to: number): Uint8Array {
   const bytes = padded(SEALED_BYTES, 1 + path.length + 5);
   bytes[0] = to;
@@ -126,7 +131,10 @@ export function pathReturnIn({ type, payload }: MeshCorePacket): PathReturn | un
   return payload[end] === NO_EXTRA && number > 0 ? { path, extra: { from: number } } : undefined;
 }
 
-/** A node's name, place and signed key. @param serial makes it a packet of its own, as its time does */
+/**
+ * Encodes an advert: name, position and signed key.
+ * @param serial makes the packet unique, in place of a timestamp
+ */
 export function encodeAdvert(from: number, name: string, serial: number): Uint8Array {
   const nameBytes = Math.min(name.length, ADVERT_DATA_BYTES_MAX - ADVERT_DATA_BYTES);
   const bytes = new Uint8Array(ADVERT_KEY_BYTES + ADVERT_DATA_BYTES + nameBytes);
@@ -136,7 +144,10 @@ export function encodeAdvert(from: number, name: string, serial: number): Uint8A
   return bytes;
 }
 
-/** A text to a channel: time and flags before it. @param serial makes it a packet of its own, as its time does */
+/**
+ * Encodes a channel text, preceded by time and flags.
+ * @param serial makes the packet unique, in place of a timestamp
+ */
 export function encodeText(from: number, serial: number, textBytes: number): Uint8Array {
   const bytes = padded(CHANNEL_BYTES, 5 + textBytes);
   const view = new DataView(bytes.buffer, CHANNEL_BYTES);

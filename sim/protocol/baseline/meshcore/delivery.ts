@@ -1,6 +1,6 @@
 /**
- * How readings get to the gateway, and texts to the node that they are for: the first floods the mesh, the answer tells the path that it took, and the next ones take that.
- * Where everyone listens, each goes to a channel instead, which has no paths and no answers.
+ * MeshCore end-to-end delivery of readings and direct texts. The first message is flooded, the ACK returns its path, and later messages
+ * follow that path. If all nodes subscribe, readings go to a channel instead, without paths or ACKs.
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/helpers/BaseChatMesh.cpp and docs/faq.md §5.
  */
 import type { Host, PlainData } from "../../../host.ts";
@@ -30,18 +30,18 @@ export interface DeliveryNetwork {
   readonly isDirect: boolean;
 }
 
-/** Who sends what to whom. */
+/** One kind of traffic and its destination. */
 export interface Exchange {
-  /** The hash of the node that gets it, and whether this is it. */
+  /** The destination's hash, and whether this node is the destination. */
   readonly to: number;
   readonly isReceiver: boolean;
-  /** The node's timer that is left to it. */
+  /** ID of the node timer reserved for this flow. */
   readonly timer: number;
-  /** What is of this exchange in a packet. */
+  /** Extracts this flow's message from a packet. */
   contentOf(packet: MeshCorePacket): MeshCoreReading | undefined;
-  /** It has come to the node that it was for. */
+  /** Called at the destination. */
   arrived(reading: MeshCoreReading, hops: number): void;
-  /** Its sender sends it again, or has learnt that it has arrived. */
+  /** Called at the sender. */
   repeated(): void;
   acknowledged(reading: MeshCoreReading): void;
 }
@@ -53,11 +53,11 @@ type DeliveryState = {
   readonly paths: readonly (readonly [number, readonly number[]])[];
 };
 
-/** `TXT_ACK_DELAY`, and the delay of a path that is told in return (src/Mesh.cpp) */
+/** `TXT_ACK_DELAY`, and the delay of a reciprocal path return (src/Mesh.cpp). */
 const ANSWER_US = 200_000;
 const RETURN_US = 500_000;
 
-/** What is left of such a state where only paths were stored. */
+/** The part of the state kept in flash: the paths. */
 export function pathsOf(state: PlainData): PlainData {
   const { path, paths } = state as DeliveryState;
   return { path, paths };
@@ -69,12 +69,12 @@ export class Delivery {
   readonly #number: number;
   readonly #send: Send;
   readonly #airtimeUs: (bytes: number) => number;
-  /** Readings that were delivered here: each attempt is a packet of its own. */
+  /** Deduplicates readings, since each attempt is a distinct packet. */
   readonly #taken: SeenCache;
   readonly #awaited: AwaitedReadings;
-  /** The repeaters on the way to the gateway, once they are known. */
+  /** Repeaters on the path to the destination, once known. */
   #path: readonly number[] | undefined;
-  /** At a gateway: those on the way to each node. */
+  /** At the destination: the return path to each node. */
   readonly #paths: Map<number, readonly number[]>;
 
   constructor(
@@ -116,7 +116,7 @@ export class Delivery {
     this.#awaited.sent(reading, ackOf(sent.identity), timeoutUs(this.#airtimeUs(sent.bytes), path?.length));
   }
 
-  /** Answers are overdue. */
+  /** Retransmits overdue messages. */
   onTimer(): void {
     for (const reading of this.#awaited.onTimer()) {
       this.#exchange.repeated();
@@ -125,7 +125,7 @@ export class Delivery {
     }
   }
 
-  /** Takes what is for this node. Returns whether it was for this node alone. */
+  /** Processes a packet; returns whether it was addressed to this node alone. */
   take(packet: MeshCorePacket): boolean {
     const reading = this.#exchange.contentOf(packet);
     if (reading !== undefined) return this.#takeReading(packet, reading);
@@ -136,7 +136,7 @@ export class Delivery {
     return told !== undefined && this.#takePath(packet, told);
   }
 
-  /** An acknowledgement counts wherever it is heard. Returns whether it was for this node. */
+  /** Accepts an ACK even if overheard; returns whether it was for this node. */
   overhear(packet: MeshCorePacket): boolean {
     const ack = ackIn(packet);
     return ack !== undefined && this.#isAcknowledged(ack);

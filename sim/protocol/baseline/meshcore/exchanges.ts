@@ -6,7 +6,7 @@ import { hashOf, readingIn, textIn } from "./contents.ts";
 import type { Exchange } from "./delivery.ts";
 
 const TIMERS = { readings: 3, texts: 8 } as const;
-/** All gateways answer to one key: a node takes the path to the one that answered last. */
+/** All gateways share one key, so a node uses the path to the last one that answered. */
 const GATEWAY_HASH = 255;
 const MS_PER_S = 1000;
 
@@ -23,7 +23,10 @@ export function readingsToGateway(host: Host, numbers: NameNumbers): Exchange {
   };
 }
 
-/** @param messages those of this node, if anybody writes there */
+/**
+ * The flow of direct texts to one node.
+ * @param messages this node's text source, if any
+ */
 export function textsTo(to: string, host: Host, numbers: NameNumbers, messages: Messages | undefined): Exchange {
   return {
     to: hashOf(numbers.numberFor(to)),

@@ -1,5 +1,5 @@
 /**
- * A MeshCore node. Repeaters pass packets on; all others only speak and listen.
+ * A MeshCore node. Only repeaters forward packets.
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/Mesh.cpp and examples/simple_repeater/MyMesh.cpp.
  */
 
@@ -19,10 +19,10 @@ import { type Outgoing, PRIORITY } from "./outgoing.ts";
 import { encodePacket, type MeshCorePacket, packetIn, type Route, TYPE, withPath } from "./packet.ts";
 import { SEND_TIMER, SendQueue } from "./send-queue.ts";
 
-/** What all nodes of a network have in common. */
+/** Configuration shared by all nodes. */
 export interface MeshCoreNetwork extends DeliveryNetwork {
   readonly isRepeater: (name: string) => boolean;
-  /** Repeaters that a flood may pass. */
+  /** Maximum repeaters on a flood's path. */
   readonly floodMax: number;
   readonly reporting: Reporting;
   readonly chatter: ChatterSettings;
@@ -39,7 +39,7 @@ type State = ReadingsState & {
   readonly texts?: PlainData;
 };
 
-/** Paths are in its flash (examples/companion_radio/DataStore.cpp, `saveContacts`). */
+/** The state kept in flash, including paths (examples/companion_radio/DataStore.cpp, `saveContacts`). */
 export function storedOf(state: PlainData): PlainData {
   const { number, lastStampS, usedStampS = 0, delivery } = state as State;
   return { number, usedStampS: Math.max(lastStampS, usedStampS), delivery: pathsOf(delivery) };
@@ -48,10 +48,10 @@ export function storedOf(state: PlainData): PlainData {
 const MESSAGE_TIMER = 7;
 /** `flood_max_advert` */
 const ADVERT_HOPS_MAX = 8;
-/** Repeaters wait up to five times this share of the airtime (`tx_delay_factor`, `direct_tx_delay_factor`). */
+/** Repeaters wait up to five times this fraction of the airtime (`tx_delay_factor`, `direct_tx_delay_factor`). */
 const RELAY_SHARE = { flood: 0.5, direct: 0.3 } as const;
 const RELAY_TIMES = 5;
-/** Where nothing tells how long a frame takes, as over links: 30 bytes with its default, spreading factor 8 at 62.5 kHz. */
+/** Used without an airtime model, as on point-to-point links: 30 bytes at the default SF8, 62.5 kHz. */
 const USUAL_AIRTIME_US = 280_000;
 
 export class MeshCoreNode extends FrameNode {
@@ -64,7 +64,7 @@ export class MeshCoreNode extends FrameNode {
   readonly #chatter: Chatter;
   readonly #queue: SendQueue;
   readonly #delivery: Delivery;
-  /** Only where people write to one node: what is written here, and how it gets there. */
+  /** Source and delivery of direct texts, if the scenario has any. */
   readonly #messages: Messages | undefined;
   readonly #texts: Delivery | undefined;
 
@@ -114,7 +114,7 @@ export class MeshCoreNode extends FrameNode {
     if (!this.#readings.choice.isDue(block, index)) return;
     const timeS = this.#readings.report(block, index, takenAtUs);
     this.#host.published(block.firstOrdinal + index, timeS * MS_PER_S);
-    // What a sensor at the gateway reads is there already.
+    // A sensor on the gateway needs no transmission.
     if (this.#network.isDirect && this.#host.isGateway) return;
     this.#delivery.send({ from: this.#number, timeS, value: block.values[index], attempt: 0 });
   }
@@ -155,7 +155,7 @@ export class MeshCoreNode extends FrameNode {
     } satisfies State;
   }
 
-  /** Returns whether it was for this node alone. */
+  /** Returns whether the packet was addressed to this node alone. */
   #take(packet: MeshCorePacket): boolean {
     return this.#delivery.take(packet) || this.#texts?.take(packet) === true;
   }
@@ -168,7 +168,7 @@ export class MeshCoreNode extends FrameNode {
     this.#texts?.send({ from: this.#number, timeS, value: 0, attempt: 0, text });
   }
 
-  /** Notes copies, and remembers all others. */
+  /** Counts duplicates and remembers new packets. */
   #isNew({ identity }: MeshCorePacket): boolean {
     if (this.#seen.has(identity)) {
       this.#host.note("duplicate");
@@ -187,7 +187,7 @@ export class MeshCoreNode extends FrameNode {
     return { identity, bytes: frame.length };
   }
 
-  /** A direct packet on its way: the next repeater on its path takes itself out of it. */
+  /** The next repeater on a direct packet's path removes itself and forwards it. */
   #passOn(packet: MeshCorePacket): void {
     this.#delivery.overhear(packet);
     this.#texts?.overhear(packet);
@@ -195,7 +195,7 @@ export class MeshCoreNode extends FrameNode {
     this.#relay(withPath(packet, packet.path.slice(1)), "direct", PRIORITY.direct);
   }
 
-  /** A flood goes on: this repeater adds itself to its path. */
+  /** A repeater appends itself to a flood's path and forwards it. */
   #repeat(packet: MeshCorePacket): void {
     if (!this.#isRepeater) return;
     const { floodMax } = this.#network;

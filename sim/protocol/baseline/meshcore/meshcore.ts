@@ -1,4 +1,4 @@
-/** MeshCore as a scenario names it: a mesh of LoRa radios in which only repeaters pass messages on. */
+/** MeshCore protocol definition and settings: a LoRa mesh in which only repeaters forward. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_FACT, FORWARDING_FACTS } from "../../mesh/facts.ts";
@@ -102,7 +102,7 @@ const parameters = describe({
 
 type Settings = Values<typeof parameters>;
 
-/** @throws ProtocolSettingError where readings are for a gateway, and others listen or there is none */
+/** @throws ProtocolSettingError for `to: gateway` with other subscribers or no gateway */
 function isForGateway({ to }: Settings, { audience, gateways }: ProtocolContext): boolean {
   const chosen = to ?? (audience === "sink" ? "gateway" : "channel");
   if (chosen === "gateway" && (audience !== "sink" || gateways === 0))
@@ -116,7 +116,7 @@ function isForGateway({ to }: Settings, { audience, gateways }: ProtocolContext)
 
 const given = (interval: "off" | number) => (interval === "off" ? undefined : interval);
 
-/** A share of all nodes falls on those that may relay, where some are leaves. */
+/** Rescales a fraction of all nodes to the nodes that are not leaves. */
 function repeatersIn({ repeaters }: Settings, { relays, nodes }: ProtocolContext): Settings["repeaters"] {
   if (typeof repeaters !== "number" || relays === undefined || nodes === undefined) return repeaters;
   return Math.min(1, (repeaters * nodes) / relays.size);
@@ -127,7 +127,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   const choose = choiceOf({ repeater: repeatersIn(settings, context) }, context.networkKey);
   const isRepeater = (name: string) => choose(name) === "repeater";
   const correspondence = correspondenceOf(settings.messages, context.networkKey);
-  // Firmware for companions and for sensors are two: examples/companion_radio and examples/simple_sensor.
+  // Companions and sensors run different firmware: examples/companion_radio and examples/simple_sensor.
   const hasPhone = (name: string) =>
     settings.text !== "off" || correspondence?.writes(name) === true || correspondence?.to === name;
   const network = {
@@ -189,7 +189,7 @@ function notes(settings: Settings, context: ProtocolContext): string[] {
 
 const { duplicate, forwarded, malformed } = FORWARDING_FACTS;
 
-/** Where repeaters stand decides more than all else, and chance puts them where nobody would. */
+/** Repeater placement dominates the results, and random placement is unrealistic. */
 function repeaterWarnings(settings: Settings, context: ProtocolContext): string[] {
   const { repeaters } = settings;
   const { relays } = context;

@@ -1,11 +1,11 @@
 /**
- * Packets of MeshCore on the air.
+ * MeshCore packet and payload codec.
  *
  * | size | field |
  * |---|---|
- * | 1 | how it travels (2 bits), what it holds (4 bits), version (2 bits, 0) |
- * | 1 | length of the path (6 bits), bytes of each step less one (2 bits, 0) |
- * | n | path: the first byte of each repeater's key. A flood collects it, a direct packet uses it up |
+ * | 1 | route type (2 bits), payload type (4 bits), version (2 bits, 0) |
+ * | 1 | path length (6 bits), hash size minus one (2 bits, 0) |
+ * | n | path of repeater hashes: floods append, direct packets consume |
  * | … | payload |
  *
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), docs/packet_format.md, src/Packet.cpp and src/MeshCore.h.
@@ -20,20 +20,20 @@ export const PATH_MAX = 63;
 export type Route = "flood" | "direct";
 const ROUTES = { flood: 1, direct: 2 } as const;
 
-/** What a packet holds. */
+/** Payload types. */
 export const TYPE = { text: 2, ack: 3, advert: 4, groupText: 5, groupData: 6, path: 8 } as const;
 
 export interface MeshCorePacket {
   readonly route: Route;
   readonly type: number;
-  /** Repeaters that it has passed (flood), or is to pass (direct). */
+  /** Repeaters passed (flood) or still to pass (direct). */
   readonly path: readonly number[];
   readonly payload: Uint8Array;
-  /** Type and payload in one string, whatever way it goes: the same for all copies. */
+  /** Type and payload as a string: equal for all copies, whatever the path. */
   readonly identity: string;
 }
 
-/** How long its frame is. */
+/** Encoded length of a packet. */
 export function frameBytes({ path, payload }: Pick<MeshCorePacket, "path" | "payload">): number {
   return 2 + path.length + payload.length;
 }
@@ -69,12 +69,12 @@ function routeOf(header: number): Route | undefined {
 
 const memo = new FrameMemo(decode, EventError);
 
-/** The packet in a frame, or `undefined` where there is none; the same object for the same bytes, which must never change. */
+/** Decodes a frame; `undefined` if malformed. Cached per frame, whose bytes must not change. */
 export function packetIn(frame: Uint8Array): MeshCorePacket | undefined {
   return memo.messageIn(frame);
 }
 
-/** The packet with another path, in bytes. */
+/** Re-encodes a packet with another path. */
 export function withPath(packet: MeshCorePacket, path: readonly number[]): Uint8Array {
   const next = { ...packet, path };
   const frame = encodePacket(next);

@@ -1,22 +1,21 @@
 /**
- * Packets that wait to be sent, each until its own time; of those whose time has come, the most urgent leaves first.
+ * MeshCore transmit queue. Each packet has a due time; among those due, the most urgent is sent first.
  * Source: meshcore-dev/MeshCore v1.17.1 (commit d929643), src/Dispatcher.cpp and src/helpers/StaticPoolPacketManager.cpp.
  */
 import type { Host, PlainData } from "../../../host.ts";
 
-/** Of repeaters and sensors. */
+/** Queue capacity of repeaters and sensors. */
 const QUEUE_MAX = 32;
 export const SEND_TIMER = 1;
-/** Where the channel is busy, it tries again after one to three of these (src/Mesh.cpp, `getCADFailRetryDelay`). */
+/** On a busy channel, retry after one to three slots (src/Mesh.cpp, `getCADFailRetryDelay`). */
 const BUSY_US = 120_000;
 const BUSY_TIMES = 3;
 
 type Scheduled = {
   readonly frame: Uint8Array;
-  /** The lower, the more urgent. */
+  /** Lower is more urgent. */
   readonly priority: number;
   readonly dueUs: number;
-  /** Whether another node began it. */
   readonly isRelayed: boolean;
 };
 
@@ -28,7 +27,7 @@ type QueueState = {
 export class SendQueue {
   readonly #host: Host;
   readonly #packets: Scheduled[];
-  /** What the radio was given last, until it has left. */
+  /** The packet handed to the radio, until sent. */
   #leaving: Scheduled | undefined;
 
   constructor(host: Host, state?: PlainData) {
@@ -38,13 +37,13 @@ export class SendQueue {
     this.#leaving = saved?.leaving ?? undefined;
   }
 
-  /** The node boots: what its radio had is gone. */
+  /** Restarts after a boot; the packet in the radio is lost. */
   start(): void {
     this.#leaving = undefined;
     this.#wait();
   }
 
-  /** Returns false where the queue is full. */
+  /** Returns false if the queue is full. */
   add(frame: Uint8Array, priority: number, delayUs: number, isRelayed: boolean): boolean {
     if (this.#packets.length >= QUEUE_MAX) return false;
     this.#packets.push({ frame, priority, dueUs: this.#host.clockUs() + delayUs, isRelayed });
@@ -71,7 +70,7 @@ export class SendQueue {
     this.#host.broadcast(next.frame, 0);
   }
 
-  /** The radio is free again. Returns whether what it had was another node's. */
+  /** Called when the radio is free; returns whether the packet sent was relayed. */
   onSent(): boolean {
     const isRelayed = this.#leaving?.isRelayed === true;
     this.#leaving = undefined;

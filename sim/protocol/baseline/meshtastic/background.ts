@@ -1,4 +1,4 @@
-/** What a node says beside its readings: who and where it is, how its battery does, and what people write. */
+/** Meshtastic background traffic: node info, position, device metrics and users' texts. */
 import { describe, setting, type Values } from "../../../base/parameters.ts";
 import type { Host, PlainData } from "../../../host.ts";
 import { Recurrence, randomGap } from "../recurrence.ts";
@@ -75,17 +75,16 @@ export const BACKGROUND_PARAMETERS = describe({
 
 export type BackgroundSettings = Values<typeof BACKGROUND_PARAMETERS>;
 
-/** What the firmware asks before it speaks by the clock (`isTxAllowedChannelUtil` in src/airtime.cpp). */
+/** Channel utilisation at which periodic packets are deferred (`isTxAllowedChannelUtil` in src/airtime.cpp). */
 export const BUSY = { polite: 0.25, most: 0.4 } as const;
-/** Where the channel is busy, it asks again after so long (`RUNONCE_INTERVAL` in src/modules/PositionModule.cpp). */
+/** Retry interval on a busy channel (`RUNONCE_INTERVAL` in src/modules/PositionModule.cpp). */
 const ASK_AGAIN_US = 5_000_000;
 
-/** A packet that is due. */
 export interface BackgroundPacket {
   readonly port: number;
   readonly payload: Uint8Array;
   readonly priority: number;
-  /** Sent again until a neighbour passes it on. */
+  /** Retransmitted until a neighbour is heard relaying it. */
   readonly isRepeated: boolean;
 }
 
@@ -93,9 +92,9 @@ interface Kind {
   readonly name: "nodeInfo" | "position" | "deviceMetrics" | "text";
   readonly port: number;
   readonly timer: number;
-  /** From this use of the channel on, it is put off. */
+  /** Channel utilisation at which it is deferred. */
   readonly busy: number;
-  /** Its interval grows with the number of nodes online, and is long for infrastructure. */
+  /** Whether its interval grows with the number of online nodes, and is longer on routers. */
   readonly isScaled: boolean;
 }
 
@@ -106,7 +105,7 @@ const KINDS: readonly Kind[] = [
   { name: "text", port: PORT.text, timer: 7, busy: Number.POSITIVE_INFINITY, isScaled: false },
 ];
 
-/** The interval of what is said once: it is said within this time. */
+/** A packet set to `once` is sent within this time after boot. */
 const ONCE_US = 3_600_000_000;
 
 export class Background {
@@ -115,7 +114,7 @@ export class Background {
   readonly #recurrences: readonly (Recurrence | undefined)[];
   readonly #isOver: boolean[];
 
-  /** @param scaledUs an interval as it is for this node at this time */
+  /** @param scaledUs applies this node's current congestion scaling to an interval */
   constructor(host: Host, settings: BackgroundSettings, scaledUs: (intervalUs: number) => number, state?: PlainData) {
     const saved = state as readonly (PlainData | undefined)[] | undefined;
     this.#host = host;
@@ -137,7 +136,7 @@ export class Background {
     });
   }
 
-  /** What is due because of this timer, if it is one of these and the channel allows it. */
+  /** Returns the packet due on this timer, if any and if the channel allows. */
   onTimer(timer: number): BackgroundPacket | undefined {
     const i = KINDS.findIndex((kind) => kind.timer === timer);
     const recurrence = this.#recurrences[i];
@@ -145,7 +144,7 @@ export class Background {
     const { name, port, busy } = KINDS[i];
     if ((this.#host.channelUtilisation?.() ?? 0) >= busy) {
       this.#host.note("put-off");
-      // Names wait for their next turn, as in src/modules/NodeInfoModule.cpp.
+      // Node info waits for its next period, as in src/modules/NodeInfoModule.cpp.
       if (name === "nodeInfo" && this.#settings.nodeInfo !== "once") recurrence.restart();
       else recurrence.retry(ASK_AGAIN_US);
       return undefined;

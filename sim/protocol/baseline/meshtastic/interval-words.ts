@@ -1,4 +1,4 @@
-/** What a user is told of how often nodes speak by the clock: where that differs from what was set, it decides what the mesh carries. */
+/** Notes and warnings for when effective intervals differ from those configured. */
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";
 import { repeatWarnings } from "../report-settings.ts";
 import { timeWords } from "../time-words.ts";
@@ -6,7 +6,7 @@ import { type IntervalSettings, paceOf, raisedIntervals } from "./intervals.ts";
 import { congestionFactor } from "./online.ts";
 import { ROLES, type RoleName } from "./roles.ts";
 
-/** Of the preset LongFast, which nodes come with: spreading factor 11 at 250 kHz. It sets the pace where the radio is not LoRa. */
+/** Symbol time of the default preset LongFast (SF11, 250 kHz); also used for non-LoRa radios. */
 export const LONG_FAST_SYMBOL_US = 8192;
 
 interface Settings extends IntervalSettings {
@@ -17,7 +17,7 @@ interface Settings extends IntervalSettings {
 
 const hasRouters = ({ roles }: Settings) => roles.router !== 0 || roles.routerLate !== 0;
 
-/** How often nodes of each role send readings, where the scenario leaves it to the firmware. */
+/** Describes each role's default reading interval, if the scenario sets none. */
 export function usualIntervals(settings: Settings): string[] {
   const { report, roles } = settings;
   if (report.kind !== "clock" || report.interval !== undefined) return [];
@@ -29,7 +29,7 @@ export function usualIntervals(settings: Settings): string[] {
   return [`Nodes send a reading every ${[readingOf("client"), ...others].join(", ")}, as the firmware ships.`];
 }
 
-/** Intervals that the public channel does not allow. */
+/** Warns of intervals that the public channel raises. */
 export function raisedWarnings(settings: Settings): string[] {
   const said = (who: string, role: RoleName) => {
     const raised = raisedIntervals(settings, ROLES[role]).map(
@@ -44,7 +44,7 @@ export function raisedWarnings(settings: Settings): string[] {
   ];
 }
 
-/** Sensors that are read less often than nodes are to report. */
+/** Warns if the sensor is sampled less often than nodes report. */
 export function slowSensorWarnings(settings: Settings, context: ProtocolContext): string[] {
   const roles: readonly RoleName[] = settings.roles.sensor === 0 ? ["client"] : ["client", "sensor"];
   const intervals = roles.flatMap((role) => paceOf(settings, ROLES[role]).reading);

@@ -1,6 +1,5 @@
 /**
- * How often nodes speak by the clock. Where nothing is set, that depends on their role; and on the channel that nodes come with, the
- * firmware raises intervals that are too short.
+ * Meshtastic's periodic broadcast intervals. Defaults depend on the role, and the firmware enforces minimums on the public channel.
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/Default.h, src/mesh/NodeDB.cpp (installRoleDefaults,
  * initModuleConfigIntervals) and src/modules/AdminModule.cpp.
  */
@@ -20,7 +19,7 @@ interface Pace {
 }
 
 const CLIENT: Pace = { reading: HOUR_US, nodeInfo: 3 * HOUR_US, position: HOUR_US, deviceMetrics: "off" };
-/** Infrastructure says little of itself: `IF_ROUTER`. */
+/** Routers broadcast rarely: `IF_ROUTER`. */
 const ROUTER: Pace = { ...CLIENT, reading: 12 * HOUR_US, position: 12 * HOUR_US, deviceMetrics: 12 * HOUR_US };
 const SENSOR: Pace = { ...CLIENT, reading: 5 * MIN_US, deviceMetrics: HOUR_US };
 
@@ -42,7 +41,6 @@ export interface IntervalSettings {
   readonly background: BackgroundSettings;
 }
 
-/** An interval that was raised, µs. */
 export interface Raised {
   readonly what: string;
   readonly setUs: number;
@@ -61,7 +59,7 @@ function givenIn({ report, background }: IntervalSettings): { readonly [kind in 
   return { ...background, reading: report.kind === "clock" ? report.interval : "off" };
 }
 
-/** The intervals of a node as the firmware takes them, µs. That of readings is `off` where they do not go by the clock. */
+/** A node's intervals after defaults and minimums, µs. `reading` is `off` unless reports are periodic. */
 export function paceOf(settings: IntervalSettings, role: Role): Pace {
   const given = givenIn(settings);
   const usual = usualOf(role);
@@ -73,7 +71,7 @@ export function paceOf(settings: IntervalSettings, role: Role): Pace {
   return Object.fromEntries(KINDS.map((kind) => [kind, paceFor(kind)])) as unknown as Pace;
 }
 
-/** Which intervals of the scenario the public channel does not allow to a node of this role. */
+/** The configured intervals that are below the public channel's minimum for this role. */
 export function raisedIntervals(settings: IntervalSettings, role: Role): readonly Raised[] {
   if (!settings.publicChannel) return [];
   const given = givenIn(settings);

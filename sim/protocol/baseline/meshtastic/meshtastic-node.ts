@@ -1,5 +1,5 @@
 /**
- * A Meshtastic node: when it reports readings, and what it says beside them.
+ * A Meshtastic node's application layer: readings, background traffic, direct texts and sleep.
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/modules and src/mesh/Default.cpp.
  */
 
@@ -20,7 +20,7 @@ import { Router, type RouterState, type RoutingNetwork } from "./router.ts";
 import { encodeReading } from "./telemetry.ts";
 import { PRIORITY } from "./transmit-queue.ts";
 
-/** What all nodes of a network have in common. */
+/** Configuration shared by all nodes. */
 export interface MeshtasticNetwork extends RoutingNetwork {
   readonly numbers: NameNumbers;
   readonly nodeDatabase: number;
@@ -43,7 +43,7 @@ type State = ReadingsState &
     readonly messages?: PlainData;
   };
 
-/** The nodes that it knows are in its flash (src/mesh/NodeDB.cpp, `saveToDisk`). */
+/** The state kept in flash, including the node database (src/mesh/NodeDB.cpp, `saveToDisk`). */
 export function storedOf(state: PlainData): PlainData {
   const { number, lastStampS, usedStampS = 0, online } = state as State;
   return { number, usedStampS: Math.max(lastStampS, usedStampS), online };
@@ -61,9 +61,9 @@ export class MeshtasticNode extends FrameNode {
   readonly #router: Router;
   readonly #online: OnlineNodes;
   readonly #background: Background | undefined;
-  /** Only where it sleeps between readings. */
+  /** Set only on sensors that sleep between readings. */
   readonly #naps: Naps | undefined;
-  /** Only where somebody writes to another node. */
+  /** Set only on nodes that send direct texts. */
   readonly #messages: Messages | undefined;
 
   constructor(host: Host, network: MeshtasticNetwork, state?: PlainData) {
@@ -163,7 +163,7 @@ export class MeshtasticNode extends FrameNode {
     if (this.#naps?.onTimer(this.#router.isSending) === true) this.#router.clear();
   }
 
-  /** Somebody writes a message: a node that sleeps is woken for it. */
+  /** Sends a direct text if one is due, waking the node. */
   #write(): void {
     const text = this.#messages?.onTimer();
     if (text === undefined) return;
@@ -185,7 +185,7 @@ export class MeshtasticNode extends FrameNode {
     this.#host.deliver(origin, reading.timeS * MS_PER_S, reading.value, Math.max(0, hopStart - hopLimit + 1));
   }
 
-  /** Readings by the clock leave a busy channel to others; news does not. */
+  /** Periodic readings defer to a busy channel; change reports do not. */
   #isPutOff(): boolean {
     if (this.#network.reporting.filter !== undefined) return false;
     const isBusy = (this.#host.channelUtilisation?.() ?? 0) >= (this.#role.isSensor ? BUSY.most : BUSY.polite);
@@ -206,7 +206,7 @@ function withNameAtBoot(settings: BackgroundSettings): BackgroundSettings {
   return typeof nodeInfo === "number" ? { ...settings, nodeInfo: Math.min(nodeInfo, NAME_AGAIN_US) } : settings;
 }
 
-/** A node that has not told its name. */
+/** Meshtastic's display ID, for a node of unknown name. */
 function nodeIdOf(number: number): string {
   return `!${number.toString(16).padStart(8, "0")}`;
 }

@@ -1,4 +1,4 @@
-/** Meshtastic as a scenario names it: a mesh of LoRa radios that floods what its nodes say. */
+/** Meshtastic protocol definition and settings: a LoRa mesh with managed flooding. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
 import { CROWDED_OUT_FACT, FORWARDING_FACTS } from "../../mesh/facts.ts";
@@ -141,7 +141,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
   };
 }
 
-/** @throws ProtocolSettingError where more nodes are given roles than there are */
+/** @throws ProtocolSettingError if the role fractions exceed 100 % */
 function checkRoles({ roles }: Settings): void {
   const shares = Object.values(roles).filter((share) => typeof share === "number");
   if (shares.reduce((sum, share) => sum + share, 0) > 1)
@@ -178,13 +178,13 @@ function warnings(settings: Settings, context: ProtocolContext): string[] {
   ];
 }
 
-/** Who relays by favourites has one of these roles. */
+/** Only bases and routers use favourites. */
 function idleFavourites({ roles: { clientBase, router, routerLate }, favourites }: Settings): string[] {
   if (favourites.length === 0 || [clientBase, router, routerLate].some((who) => who !== 0)) return [];
   return ["favourites change nothing without a base or a router (roles.clientBase, roles.router)."];
 }
 
-/** A node has one role: which of two counts is not what its owner would guess. */
+/** A node has one role, and the precedence is not obvious. */
 function twoRoles({ roles }: Settings): string[] {
   const named = Object.values(roles).flatMap((who) => (Array.isArray(who) ? (who as readonly string[]) : []));
   const twice = [...new Set(named.filter((name, place) => named.indexOf(name) < place))];
@@ -193,7 +193,7 @@ function twoRoles({ roles }: Settings): string[] {
 
 const { duplicate, forwarded, malformed, withheld } = FORWARDING_FACTS;
 
-/** What nodes of such meshes note beside what all do that pass messages on. */
+/** Counters in addition to the forwarding ones. */
 export const CLOCK_FACTS = {
   "put-off": "a periodic packet was due, and was deferred because the channel was busy",
 } as const;

@@ -1,17 +1,17 @@
 /**
- * By whom a node's direct messages go: it learns that from who passed on a message and its answer.
+ * Next-hop routing of Meshtastic direct messages, learned from the relays of a message and its reply.
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/NextHopRouter.cpp and PacketHistory.cpp.
  */
 import type { PlainData } from "../../../host.ts";
 import { encodePacket, type Packet, type PacketDraft } from "./packet.ts";
 
-/** What a node knows of a direct packet that it has sent or heard. */
+/** History of a direct packet that this node sent or received. */
 interface Known {
-  /** It was asked to pass it on. */
+  /** Whether this node was the designated next hop. */
   readonly isAsked: boolean;
-  /** Of the copy that it sent; −1: it has sent none. */
+  /** Hop limit of the copy that this node sent; −1 if none. */
   readonly hopLimit: number;
-  /** Who sent it after this node had. */
+  /** Nodes that relayed it after this one. */
   readonly relays: readonly number[];
 }
 
@@ -21,24 +21,24 @@ interface NextHopsState {
 }
 
 const UNKNOWN: Known = { isAsked: false, hopLimit: -1, relays: [] };
-/** Own choice: messages are answered, or given up, before so many others have been heard. */
+/** Our choice: messages are answered or abandoned before this many others arrive. */
 const KNOWN_MAX = 32;
 
-/** A node as packets name who passes them on (`getLastByteOfNodeNum`). */
+/** A node's one-byte relay ID (`getLastByteOfNodeNum`). */
 export function lastByte(number: number): number {
   return number & 255 || 255;
 }
 
-/** How many nodes have passed a packet on. */
+/** Number of times a packet has been relayed. */
 export function hopsAway({ hopStart, hopLimit }: Pick<Packet, "hopStart" | "hopLimit">): number {
   return Math.max(0, hopStart - hopLimit);
 }
 
 export class NextHops {
   readonly #own: number;
-  /** By the number of the node that a message is for. */
+  /** Next hop by destination. */
   readonly #routes: Map<number, number>;
-  /** By the packet's identity, the oldest first. */
+  /** By packet identity, oldest first. */
   readonly #known: Map<string, Known>;
 
   constructor(number: number, state?: PlainData) {
@@ -48,17 +48,16 @@ export class NextHops {
     this.#known = new Map(saved?.known);
   }
 
-  /** Whether this node is to pass a packet on. */
+  /** Whether the packet is flooded or names this node as next hop. */
   asks({ nextHop }: Packet): boolean {
     return nextHop === 0 || nextHop === this.#own;
   }
 
-  /** Whether it alone was asked to. */
   wasAsked(identity: string): boolean {
     return this.#known.get(identity)?.isAsked === true;
   }
 
-  /** The node to whom messages for another are given; 0: they are flooded. */
+  /** The next hop to a destination; 0 to flood. */
   to(number: number): number {
     return this.#routes.get(number) ?? 0;
   }
@@ -74,14 +73,14 @@ export class NextHops {
       this.#know(identity, { ...known, relays: [...new Set([...known.relays, relay])] });
   }
 
-  /** The bytes of a direct packet as this node sends it. */
+  /** Encodes a direct packet with this node as relay, and records it. */
   frameOf(draft: PacketDraft, nextHop: number): Uint8Array {
     const identity = `${draft.from}/${draft.id}`;
     this.#know(identity, { ...(this.#known.get(identity) ?? UNKNOWN), hopLimit: draft.hopLimit });
     return encodePacket({ ...draft, nextHop, relay: this.#own });
   }
 
-  /** An answer was heard: who brought it takes messages there, if it took the message that this answers. */
+  /** Adopts a reply's relay as next hop if it also relayed the request. */
   learn(answer: Packet): void {
     const known = this.#known.get(`${answer.to}/${answer.requestId}`);
     if (known === undefined || known.hopLimit < 0) return;

@@ -1,28 +1,24 @@
-/** How many nodes a node has heard of lately: the more there are, the less often each speaks by the clock. */
+/** Count of recently heard nodes, by which Meshtastic lengthens its broadcast intervals. */
 import type { PlainData } from "../../../host.ts";
 
-/** `NUM_ONLINE_SECS` in src/mesh/NodeDB.cpp: two hours. (meshtastic/firmware v2.7.26, as all here.) */
+/** Two hours: `NUM_ONLINE_SECS` in src/mesh/NodeDB.cpp (meshtastic/firmware v2.7.26). */
 const ONLINE_US = 7_200_000_000;
-/** From here on intervals grow (`congestionScalingCoefficient` in src/mesh/Default.h) … */
+/** Intervals grow above this many nodes (`congestionScalingCoefficient` in src/mesh/Default.h). */
 const FEW = 40;
-/** … by the length of a symbol, in units of 100 ms, with each further node. */
+/** Each further node adds symbol time / 100 ms to the factor. */
 const SYMBOLS_US = 100_000;
 
-/** Nodes that there is room for at first. */
 const ROOM = 16;
 
-/**
- * The nodes in the order in which they were heard, the longest ago first. They are few enough that to search and to move them
- * takes less than a table that keeps an order.
- */
+/** Nodes in least-recently-heard order. At this size, arrays are faster than an ordered map. */
 export class OnlineNodes {
   readonly #limit: number;
   #size = 0;
   #nodes = new Uint32Array(ROOM);
-  /** When each was heard last. */
+  /** When each was last heard. */
   #heardUs = new Float64Array(ROOM);
 
-  /** @param limit nodes that it can remember */
+  /** @param limit size of the node database */
   constructor(limit: number, state?: PlainData) {
     this.#limit = limit;
     for (const [node, heardUs] of (state ?? []) as readonly [number, number][]) this.heard(node, heardUs);
@@ -44,7 +40,7 @@ export class OnlineNodes {
     heardUs[last] = nowUs;
   }
 
-  /** Itself included. */
+  /** Online nodes, including this one. */
   count(nowUs: number): number {
     let online = 1;
     for (let place = 0; place < this.#size; place++) if (nowUs - this.#heardUs[place] < ONLINE_US) online++;
@@ -55,7 +51,7 @@ export class OnlineNodes {
     return Array.from({ length: this.#size }, (_, place) => [this.#nodes[place], this.#heardUs[place]]);
   }
 
-  /** −1: it is not there. */
+  /** −1 if absent. */
   #placeOf(node: number): number {
     const nodes = this.#nodes;
     let place = this.#size - 1;
@@ -73,7 +69,7 @@ export class OnlineNodes {
   }
 }
 
-/** By how much intervals grow with so many nodes online. */
+/** Interval multiplier for a number of online nodes. */
 export function congestionFactor(nodes: number, symbolUs: number): number {
   return nodes <= FEW ? 1 : 1 + ((nodes - FEW) * symbolUs) / SYMBOLS_US;
 }

@@ -1,15 +1,13 @@
 /**
- * Packets that a node sends again until a neighbour is heard to pass them on: its own, and direct ones that it gave to one neighbour.
- * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/ReliableRouter.cpp and NextHopRouter.cpp.
+ * Packets are retransmitted until a neighbour is heard relaying them (implicit ACK): originated ones, and direct ones given to a next hop.
  */
 import type { Host, PlainData } from "../../../host.ts";
 import { repetitionUs } from "./contention.ts";
 
-/** `NUM_RELIABLE_RETX` and `NUM_INTERMEDIATE_RETX` count the first time, too. */
+/** `NUM_RELIABLE_RETX` and `NUM_INTERMEDIATE_RETX`, less the first transmission. */
 export const REPEATS = { own: 2, relayed: 1 } as const;
 export const REPEAT_TIMER = 3;
 
-/** A packet on its way out. */
 export interface OwnPacket {
   readonly frame: Uint8Array;
   readonly identity: string;
@@ -42,26 +40,25 @@ export class OwnRepeats {
     this.#wait();
   }
 
-  /** The node falls asleep, and forgets them. */
+  /** Drops all pending retransmissions when the node sleeps. */
   clear(): void {
     this.#waiting.length = 0;
     this.#host.cancelTimer(REPEAT_TIMER);
   }
 
-  /** A neighbour has passed it on. */
   settle(identity: string): void {
     const place = this.#waiting.findIndex((one) => one.identity === identity);
     if (place >= 0) this.#waiting.splice(place, 1);
   }
 
-  /** While a frame was on the air, no other could be heard. */
+  /** Extends the timeouts, since no ACK could arrive while this frame was on the air. */
   wasBusyFor(frame: Uint8Array): void {
     if (this.#waiting.length === 0) return;
     const airtimeUs = this.#host.airtimeUs?.(frame.length) ?? 0;
     for (const one of this.#waiting) one.dueUs += airtimeUs;
   }
 
-  /** The packets to be sent once more. */
+  /** Returns the packets to retransmit. */
   onTimer(): readonly (OwnPacket & { readonly left: number })[] {
     const nowUs = this.#host.clockUs();
     const due = this.#waiting.filter(({ dueUs }) => dueUs <= nowUs);

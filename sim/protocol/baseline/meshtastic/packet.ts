@@ -1,16 +1,15 @@
 /**
- * Packets of Meshtastic on the air: a header of 16 bytes and a `Data` message, which the firmware encrypts without making it any
- * longer (AES in counter mode).
+ * Meshtastic packet codec: a 16-byte header and a `Data` protobuf. The firmware's AES-CTR encryption does not change the length.
  *
  * | offset | size | field | little-endian |
  * |---|---|---|---|
- * | 0 | 4 | to | a node's number, or all ones for everyone |
- * | 4 | 4 | from | the number of the node that the packet began at |
- * | 8 | 4 | id | with `from` the packet's identity |
- * | 12 | 1 | flags | hop limit (3 bits), want ack, via MQTT, hop limit at the start (3 bits) |
- * | 13 | 1 | channel | a hash of the channel's name and key |
- * | 14 | 1 | next hop | of a direct message, the last byte of the number of the node that is to pass it on; 0: anyone |
- * | 15 | 1 | relay | the last byte of its sender's number on this hop: of a direct message, and of what favourites pass on; in others 0 here, as nobody needs it |
+ * | 0 | 4 | to | node number, or all ones for broadcast |
+ * | 4 | 4 | from | originating node |
+ * | 8 | 4 | id | identifies the packet, with `from` |
+ * | 12 | 1 | flags | hop limit (3 bits), want ack, via MQTT, hop start (3 bits) |
+ * | 13 | 1 | channel | hash of the channel's name and key |
+ * | 14 | 1 | next hop | last byte of the next relay's number; 0: any |
+ * | 15 | 1 | relay | last byte of this hop's sender; here 0 unless direct or from a favourite |
  *
  * Sources: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/RadioInterface.h; meshtastic/protobufs 6b1ded4, mesh.proto and
  * telemetry.proto.
@@ -21,9 +20,9 @@ import { FIXED_32, LENGTH_DELIMITED, readFields, tagOf, VARINT } from "../../mes
 import { readingIn, type TelemetryReading } from "./telemetry.ts";
 
 export const HEADER_BYTES = 16;
-/** Hops that three bits hold. */
+/** The hop limit has three bits. */
 export const HOPS_MAX = 7;
-/** The longest frame of a LoRa radio, and what of it is left for the payload of `Data`. */
+/** Maximum LoRa frame. */
 const FRAME_BYTES_MAX = 255;
 /** Tag and length of the payload (two bytes each), port and bit field (two bytes each). */
 const DATA_BYTES = 8;
@@ -33,36 +32,34 @@ export const PAYLOAD_BYTES_MAX = FRAME_BYTES_MAX - HEADER_BYTES - DATA_BYTES;
 export const PORT = { text: 1, position: 3, nodeInfo: 4, routing: 5, telemetry: 67 } as const;
 
 export interface Packet {
-  /** The number of the node that it began at; never 0. */
+  /** Originating node; never 0. */
   readonly from: number;
   readonly id: number;
   /** `from` and `id` in one string, the same for every copy. */
   readonly identity: string;
-  /** Hops that it may still travel after this one. */
+  /** Remaining hops after this one. */
   readonly hopLimit: number;
-  /** The same when it began. */
+  /** Initial hop limit. */
   readonly hopStart: number;
   readonly port: number;
   readonly payload: Uint8Array;
-  /** The number of the node that it is for, or {@link EVERYONE}. */
+  /** Destination node, or {@link BROADCAST}. */
   readonly to: number;
   readonly wantsAck: boolean;
-  /** See above. */
   readonly nextHop: number;
   readonly relay: number;
-  /** The id of the packet that it answers; 0: none. */
+  /** ID of the packet that this answers, or 0. */
   readonly requestId: number;
-  /** The reading that it carries, if any. */
   readonly reading: TelemetryReading | undefined;
 }
 
 type Addressing = "to" | "wantsAck" | "nextHop" | "relay" | "requestId";
-/** A packet before it has bytes. Left out, it is for everyone. */
+/** A packet before encoding; broadcast by default. */
 export type PacketDraft = Omit<Packet, "identity" | "reading" | Addressing> & Partial<Pick<Packet, Addressing>>;
 
 export const EVERYONE = 0xffffffff;
 const WANTS_ACK = 8;
-/** The hash of the channel that every node comes with: LongFast with its public key. */
+/** Hash of the default channel: LongFast with its public key. */
 const CHANNEL_HASH = 8;
 const PORTNUM = tagOf(1, VARINT);
 const PAYLOAD = tagOf(2, LENGTH_DELIMITED);
@@ -124,14 +121,14 @@ function decode(frame: Uint8Array): Packet {
 
 const memo = new FrameMemo(decode, EventError);
 
-/** The packet in a frame, or `undefined` where there is none; the same object for the same bytes, which must never change. */
+/** Decodes a frame; `undefined` if malformed. Cached per frame, whose bytes must not change. */
 export function packetIn(frame: Uint8Array): Packet | undefined {
   return memo.messageIn(frame);
 }
 
 const copies = new WeakMap<Packet, Uint8Array>();
 
-/** The packet with one hop less to go: one array, shared by all who pass on the same received packet. */
+/** The frame with its hop limit decremented; one array shared by all relays of this packet. */
 export function relayedCopy(packet: Packet): Uint8Array {
   const before = copies.get(packet);
   if (before !== undefined) return before;

@@ -1,4 +1,4 @@
-/** What a node is for: whether, when and how surely it passes packets on. */
+/** Meshtastic device roles, which determine whether and when a node relays. */
 import type { Key } from "../../../base/chance.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
 import { choiceOf, chosenNodes } from "../chosen-nodes.ts";
@@ -6,26 +6,26 @@ import { choiceOf, chosenNodes } from "../chosen-nodes.ts";
 export type RoleName = "client" | "clientMute" | "router" | "routerLate" | "repeater" | "sensor" | "clientBase";
 
 /**
- * Source: meshtastic/firmware, src/mesh/FloodingRouter.cpp, RadioInterface.cpp and Default.cpp, v2.7.26; of repeaters, which newer
- * firmware makes clients, v2.7.5.
+ * Source: meshtastic/firmware v2.7.26, src/mesh/FloodingRouter.cpp, RadioInterface.cpp and Default.cpp; v2.7.5 for repeaters, which newer
+ * firmware treats as clients.
  */
 export interface Role {
   readonly relays: boolean;
-  /** Comes before those that are not. */
+  /** Relays in the early contention window. */
   readonly isEarly: boolean;
-  /** Relays also where a neighbour has done so. */
+  /** Relays even after a neighbour has. */
   readonly insists: boolean;
-  /** … but then after everyone else. */
+  /** After a neighbour has relayed, waits until all others are done. */
   readonly isLate: boolean;
-  /** Sends packets of its own. */
+  /** Sends its own packets. */
   readonly speaks: boolean;
-  /** Infrastructure says little of itself, and its processor sleeps: `IF_ROUTER` in src/mesh/Default.h. */
+  /** Broadcasts rarely and lets its processor sleep: `IF_ROUTER` in src/mesh/Default.h. */
   readonly isReserved: boolean;
-  /** Its readings matter: a great mesh does not make them rarer, and they come before what others say. */
+  /** Readings have priority and are exempt from congestion scaling. */
   readonly isSensor: boolean;
-  /** Relays for its favourites as late routers do. */
+  /** Acts as a late router for its favourites. */
   readonly isBase: boolean;
-  /** Uses up no hop of what such a node has passed on before, if that is its favourite (`shouldDecrementHopLimit` in src/mesh/Router.cpp). */
+  /** Keeps the hop limit of packets relayed by a favourite router or base (`shouldDecrementHopLimit` in src/mesh/Router.cpp). */
   readonly sparesHops: boolean;
 }
 
@@ -81,7 +81,7 @@ export const ROLE_PARAMETERS = describe({
 /** The role in which a base relays for its favourites (`roleAllowsCancelingDupe` in src/mesh/FloodingRouter.cpp). */
 export const FOR_FAVOURITES = ROLES.routerLate;
 
-/** The role of each node. */
+/** Returns a function that gives each node's role. */
 export function rolesOf(settings: Values<typeof ROLE_PARAMETERS>, networkKey?: Key): (name: string) => Role {
   const choose = choiceOf(settings, networkKey);
   return (name) => ROLES[choose(name) ?? "client"];

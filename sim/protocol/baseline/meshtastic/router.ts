@@ -1,5 +1,6 @@
 /**
- * What a Meshtastic node does with packets: it floods its own, and passes on what it hears unless a neighbour was faster.
+ * Meshtastic routing: managed flooding, in which a node cancels its relay if a neighbour is faster, plus next-hop routing and
+ * retransmission.
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/FloodingRouter.cpp, NextHopRouter.cpp and ReliableRouter.cpp.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
@@ -11,14 +12,14 @@ import { EVERYONE, encodePacket, type Packet, type PacketDraft, PORT, packetIn, 
 import { FOR_FAVOURITES, type Role } from "./roles.ts";
 import { PRIORITY, TRANSMIT_TIMER, TransmitQueue } from "./transmit-queue.ts";
 
-/** What the routers of a network have in common. */
+/** Routing configuration shared by all nodes. */
 export interface RoutingNetwork {
   readonly identities: IdentityNumbers;
   readonly seenCache: number;
   readonly hopLimit: number;
   /** Numbers of the nodes that are favourites of all bases and routers. */
   readonly favourites: ReadonlySet<number>;
-  /** The last bytes of those that are bases or routers themselves. */
+  /** Relay IDs of the favourites that are bases or routers. */
   readonly favouriteRelays: ReadonlySet<number>;
   readonly slotUs: number;
 }
@@ -31,7 +32,7 @@ export type RouterState = {
   readonly nextHops?: PlainData;
 };
 
-/** Texts to one node are encrypted for it: a nonce and a code against changes (`MESHTASTIC_PKC_OVERHEAD`). */
+/** Nonce and authentication tag of a direct text (`MESHTASTIC_PKC_OVERHEAD`). */
 const SEALED_BYTES = 12;
 /** `Routing` without an error (mesh.proto). */
 const NO_ERROR = Uint8Array.of(24, 0);
@@ -49,7 +50,7 @@ export class Router {
   readonly #nextHops: NextHops;
   #lastId: number;
 
-  /** @param hear what the node does with a packet that is new to it, before it is passed on */
+  /** @param onNewPacket called for each new packet before it is relayed */
   constructor(
     { host, network, role, number }: { host: Host; network: RoutingNetwork; role: Role; number: number },
     hear: (packet: Packet) => void,
@@ -76,7 +77,7 @@ export class Router {
     return this.#queue.isSending;
   }
 
-  /** The node falls asleep, and forgets what it has not sent. */
+  /** Drops all unsent packets when the node sleeps. */
   clear(): void {
     this.#queue.clear();
     this.#repeats.clear();
@@ -95,7 +96,7 @@ export class Router {
     if (this.#queue.onSent()?.isOwn === false && outcome !== "dropped") this.#host.note("forwarded");
   }
 
-  /** Returns whether it was a timer of its own. */
+  /** Returns whether the timer was the router's. */
   onTimer(timer: number): boolean {
     if (timer === TRANSMIT_TIMER) this.#queue.onTimer();
     else if (timer === REPEAT_TIMER) {
@@ -114,7 +115,10 @@ export class Router {
     };
   }
 
-  /** Sends a packet to everyone. @param isRepeated until a neighbour is heard to pass it on */
+  /**
+   * Broadcasts a packet.
+   * @param isRepeated retransmit until a neighbour is heard relaying it
+   */
   originate(content: Pick<PacketDraft, "port" | "payload">, priority: number, isRepeated: boolean): void {
     const { hopLimit } = this.#network;
     const { port, payload } = content;
@@ -154,7 +158,7 @@ export class Router {
     if (!this.#queue.add(waiting)) this.#host.note("crowded-out");
   }
 
-  /** Nobody was heard to pass it on. The last time, a direct packet is flooded, and its way is forgotten. */
+  /** On the last retransmission, a direct packet's route is dropped and it is flooded. */
   #repeat(packet: OwnPacket, isLast: boolean): void {
     const said = packetIn(packet.frame)!;
     if (said.from === this.#number)
@@ -167,7 +171,7 @@ export class Router {
     this.#send({ ...packet, frame: this.#nextHops.frameOf(said, this.#nextHops.to(said.to)) });
   }
 
-  /** What a direct packet means to the node that it is for, and to those who hear that another was answered. */
+  /** Learns routes from replies, cancels answered packets, and sends an ACK if this node is the destination. */
   #heed(packet: Packet, isNew: boolean): void {
     const { to, from, id, requestId, wantsAck, nextHop, port, hopStart } = packet;
     const isForThis = to === this.#number;
@@ -181,7 +185,7 @@ export class Router {
     const answer = { to: from, port: PORT.routing, payload: NO_ERROR, requestId: id };
     const { hopLimit } = this.#network;
     if (isNew && port === PORT.text) {
-      // The way back may be longer (`getHopLimitForResponse`).
+      // The return path may be longer (`getHopLimitForResponse`).
       const hops = hopStart === 0 ? 0 : Math.min(hopsAway(packet) + 2, hopLimit);
       this.#sendDirect({ ...answer, hopLimit: hops, wantsAck: true }, PRIORITY.ack);
     } else if (hopsAway(packet) === 0 || nextHop !== 0) this.#sendDirect({ ...answer, hopLimit: 0 }, PRIORITY.ack);
@@ -210,7 +214,7 @@ export class Router {
       return;
     }
     const waiting = this.#queue.find(identity);
-    // Its sender has heard nobody repeat it, so this node does so again.
+    // A retransmission by the origin, which heard no relay: relay again.
     if (hopStart > 0 && hopStart === hopLimit) {
       if (to === this.#number) this.#heed(packet, false);
       else if (waiting === undefined) this.#relay(packet, from);
@@ -218,14 +222,14 @@ export class Router {
       this.#reconsider(packet, from, waiting.hopLimit);
   }
 
-  /** A neighbour was faster with a packet that waits here. */
+  /** Handles a duplicate of a packet that is queued for relay. */
   #reconsider(packet: Packet, from: Address, waitingHops: number): void {
     const { identity, hopLimit, to } = packet;
     const { favourites } = this.#network;
     const isFavoured = this.#role.isBase && (favourites.has(packet.from) || favourites.has(to));
     const { isLate, insists } = isFavoured ? FOR_FAVOURITES : this.#role;
     if (hopLimit > waitingHops + 1) {
-      // This copy gets farther than the one that waits.
+      // This copy has more hops left than the queued one.
       this.#queue.cancel(identity);
       this.#relay(packet, from);
     } else if (isLate) this.#queue.postpone(identity);
@@ -256,12 +260,12 @@ export class Router {
     if (!this.#queue.add(relayed)) this.#host.note("crowded-out");
   }
 
-  /** Chains of routers and bases that are favourites reach farther. The first hop is always used up. */
+  /** Hops between favourite routers and bases are free, except the first. */
   #sparesHop(packet: Packet): boolean {
     return this.#role.sparesHops && hopsAway(packet) > 0 && this.#network.favouriteRelays.has(packet.relay);
   }
 
-  /** The copy that goes on to everyone. Most are alike, whoever sends them. */
+  /** The frame to rebroadcast; usually identical for all relays. */
   #flooded(packet: Packet, hopLimit: number): Uint8Array {
     const { favourites } = this.#network;
     const isNamed = this.#role.sparesHops && favourites.has(this.#number);

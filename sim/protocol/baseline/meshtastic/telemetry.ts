@@ -1,7 +1,4 @@
-/**
- * A reading as Meshtastic carries it: `Telemetry` with `EnvironmentMetrics` (telemetry.proto), whose first value is the reading. It
- * tells the time in whole seconds.
- */
+/** A reading as `Telemetry` with `EnvironmentMetrics` (telemetry.proto), in the first field, timestamped in whole seconds. */
 import { EventError } from "../../mesh/event-error.ts";
 import { FIXED_32, LENGTH_DELIMITED, readFields, tagOf } from "../../mesh/protobuf-fields.ts";
 
@@ -30,7 +27,7 @@ export function encodeReading({ timeS, value }: TelemetryReading): Uint8Array {
   return bytes;
 }
 
-/** The reading in a payload, or `undefined` where it is other telemetry, or none. */
+/** Decodes a reading; `undefined` for other telemetry or malformed input. */
 export function readingIn(payload: Uint8Array): TelemetryReading | undefined {
   let timeS = 0;
   let value: number | undefined;

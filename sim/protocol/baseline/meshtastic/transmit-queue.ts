@@ -1,6 +1,6 @@
 /**
- * Packets that wait to be sent. Each waits for a random time, in which it can still be cancelled: what makes the flood a managed one.
- * One delay runs for the packet in front, and starts afresh with everything that is received.
+ * Meshtastic transmit queue. A packet can be cancelled during its random back-off, which is the basis of managed flooding. One back-off
+ * runs for the head packet and restarts on every reception.
  * Source: meshtastic/firmware v2.7.26 (commit 54e0d8d), src/mesh/RadioLibInterface.cpp and MeshPacketQueue.cpp.
  */
 import type { Host, PlainData } from "../../../host.ts";
@@ -18,10 +18,10 @@ export interface WaitingPacket {
   readonly identity: string;
   readonly priority: number;
   readonly hopLimit: number;
-  /** Of the frame as it was heard, dB; `undefined` where nothing measures it. Packets of the node's own have none. */
+  /** SNR at reception; `undefined` for originated packets or without an SNR model. */
   readonly signalToNoiseDb: number | undefined;
   readonly isOwn: boolean;
-  /** Before this local time it lets everyone else go first, µs; 0: it does not. */
+  /** Earliest local send time of a postponed packet, µs; otherwise 0. */
   readonly lateUs: number;
 }
 
@@ -37,9 +37,9 @@ export class TransmitQueue {
   readonly #slotUs: number;
   readonly #role: Role;
   readonly #packets: WaitingPacket[];
-  /** When the delay that runs is over; `undefined`: none runs. */
+  /** End of the running back-off, if any. */
   #dueUs: number | undefined;
-  /** What the radio was given last, until it has left. It may still wait there for a free channel. */
+  /** The packet handed to the radio, until sent; it may still await a free channel. */
   #leaving: WaitingPacket | undefined;
   #token: number;
 
@@ -58,21 +58,21 @@ export class TransmitQueue {
     return this.#leaving !== undefined;
   }
 
-  /** The node falls asleep, and forgets what it has not sent. */
+  /** Drops all unsent packets when the node sleeps. */
   clear(): void {
     this.#packets.length = 0;
     this.#dueUs = undefined;
     this.#host.cancelTimer(TRANSMIT_TIMER);
   }
 
-  /** The node boots: what its radio had is gone. */
+  /** Restarts after a boot; the packet in the radio is lost. */
   start(): void {
     this.#leaving = undefined;
     if (this.#dueUs !== undefined) this.#wait(Math.max(0, this.#dueUs - this.#host.clockUs()));
     else this.#waitForFront();
   }
 
-  /** Returns false where the queue is full of packets that matter more. */
+  /** Returns false if the queue is full of higher-priority packets. */
   add(packet: WaitingPacket): boolean {
     if (this.#packets.length >= QUEUE_MAX && !this.#makeRoomFor(packet)) return false;
     let place = this.#packets.length;
@@ -86,14 +86,14 @@ export class TransmitQueue {
     return this.#packets.find((packet) => packet.identity === identity);
   }
 
-  /** Returns whether it was there. The delay goes on: what comes next has waited that long already. */
+  /** Returns whether the packet was queued. The running back-off carries over to the next one. */
   cancel(identity: string): boolean {
     const place = this.#packets.findIndex((packet) => packet.identity === identity);
     if (place >= 0) this.#packets.splice(place, 1);
     return place >= 0;
   }
 
-  /** Lets everyone else send this packet first, once. */
+  /** Moves a packet to the late window, once. */
   postpone(identity: string): void {
     const packet = this.find(identity);
     if (packet === undefined || packet.lateUs > 0) return;
@@ -102,14 +102,14 @@ export class TransmitQueue {
     this.add({ ...packet, lateUs });
   }
 
-  /** A frame was received, of whatever kind: who waited for it to end does not send at once. */
+  /** Restarts the back-off, so that nodes do not all transmit when a frame ends. */
   heard(): void {
     const leaving = this.#leaving;
     if (leaving !== undefined && this.#host.withdraw?.(this.#token) === true) this.#packets.unshift(leaving);
     if (this.#packets.length > 0) this.#waitForFront();
   }
 
-  /** The delay is over. */
+  /** The back-off has ended. */
   onTimer(): void {
     this.#dueUs = undefined;
     const front = this.#packets[0];
@@ -128,7 +128,7 @@ export class TransmitQueue {
     this.#host.broadcast(front.frame, ++this.#token);
   }
 
-  /** The radio is free again. Gives the packet that it had last. */
+  /** Called when the radio is free; returns the packet sent. */
   onSent(): WaitingPacket | undefined {
     const left = this.#leaving;
     this.#leaving = undefined;
@@ -172,7 +172,7 @@ export class TransmitQueue {
     this.#host.setTimer(TRANSMIT_TIMER, delayUs);
   }
 
-  /** Drops the last packet of those that matter less, or a late one whose time has come. */
+  /** Evicts the last lower-priority packet, or an overdue postponed one. */
   #makeRoomFor({ priority, lateUs }: WaitingPacket): boolean {
     const place = this.#packets.findLastIndex((packet) => packet.lateUs === 0);
     const last = this.#packets[this.#packets.length - 1];
@@ -184,7 +184,7 @@ export class TransmitQueue {
   }
 }
 
-/** Late ones last; then by priority, and what others wait for before the node's own. */
+/** Queue order: postponed last, then by priority, then relayed before originated. */
 function comesBefore(one: WaitingPacket, other: WaitingPacket): boolean {
   if (one.lateUs > 0 !== other.lateUs > 0) return other.lateUs > 0;
   if (one.priority !== other.priority) return one.priority > other.priority;

@@ -12,13 +12,12 @@ export interface SnClientPort {
   send(packet: SnPacket): void;
   startTimer(timer: SnTimer, delayUs: number): void;
   stopTimer(timer: SnTimer): void;
-  /** The client has a new session after one that was lost, and nothing waits that would tell its state. */
+  /** Called after reconnecting with an empty queue, so that the node can republish its state. */
   renewed(): void;
-  /** A message that the gateway sent. */
+  /** Delivers a message from the gateway. */
   message(topic: string, payload: Uint8Array): void;
 }
 
-/** The same for all clients of a network that listen alike. */
 export interface SnClientSettings {
   readonly qos: SnQos;
   readonly keepAliveUs: number;
@@ -29,6 +28,6 @@ export interface SnClientSettings {
   readonly retries: number;
   readonly reconnectMinUs: number;
   readonly reconnectMaxUs: number;
-  /** What it wants to hear; `undefined`: nothing. */
+  /** Topic filter to subscribe to, if any. */
   readonly filter: string | undefined;
 }

@@ -10,7 +10,7 @@ export interface Request {
 
 export type SnClientState = {
   readonly phase: Phase;
-  /** To connect since the last session was lost. */
+  /** Connection attempts since the last session was lost. */
   readonly attempts: number;
   readonly request: Request | null;
   readonly queue: readonly Uint8Array[];
@@ -19,6 +19,6 @@ export type SnClientState = {
   readonly topics: readonly (readonly [number, string])[];
   readonly messageId: number;
   readonly lastSentUs: number;
-  /** When it last asked for what had come while it slept. */
+  /** When it last polled for buffered messages. */
   readonly fetchedUs: number;
 };

@@ -1,10 +1,8 @@
 /**
- * An MQTT-SN client's session, without input or output of its own: its host hands it packets and timers, and it answers through a
- * {@link SnClientPort}.
- *
- * One request is under way at a time (connect, register, subscribe, a QoS 1 message, ping, disconnect); it is repeated until it is
- * answered, and after the last repetition the gateway counts as lost. QoS 0 and −1 are sent and forgotten. A client whose gateway
- * has forgotten it (DISCONNECT, §6.12) connects and says its state again, as MQTT's do.
+ * An MQTT-SN client state machine, driven by packets and timers; all I/O goes through a {@link SnClientPort}.
+ * One request is outstanding at a time (CONNECT, REGISTER, SUBSCRIBE, QoS 1 PUBLISH, PINGREQ, DISCONNECT). It is retransmitted until
+ * answered; when retries run out, the gateway counts as lost. QoS 0 and −1 are fire-and-forget. If the gateway has dropped the session
+ * (DISCONNECT, §6.12), the client reconnects and republishes its state, as with MQTT.
  */
 import type { PlainData } from "../../../host.ts";
 import { backoffUs } from "../backoff.ts";
@@ -136,12 +134,12 @@ export class SnClient {
     return this.#settings.qos >= 0 || this.#settings.filter !== undefined;
   }
 
-  /** Does what is due next, as long as nothing has to be waited for. */
+  /** Takes the next step unless a request is outstanding. */
   #goOn(): void {
     const { qos, filter, sleepUs } = this.#settings;
     if (qos === -1) this.#sendAll();
     if (this.#request !== undefined) return;
-    // "off": so far it published without a connection; a fork may ask for another QoS.
+    // "off": it has published without a connection so far, but a forked run may change the QoS.
     if ((this.#phase === "asleep" || this.#phase === "off") && this.#queue.length > 0) this.#connect();
     if (this.#phase !== "active" || this.#request !== undefined) return;
     if (filter !== undefined && !this.#isSubscribed) {
@@ -170,7 +168,7 @@ export class SnClient {
   #connect(): void {
     const { keepAliveUs } = this.#settings;
     this.#port.stopTimer(SN_TIMERS.alive);
-    // Who wakes up goes on where it was; the gateway forgets the session of a client that was lost.
+    // A waking client resumes its session; after a loss it starts a clean one.
     const cleanSession = this.#phase !== "asleep";
     if (cleanSession) {
       this.#forget();
@@ -195,7 +193,7 @@ export class SnClient {
 
   #published(messageId: number, returnCode: number): void {
     const { packet } = this.#request ?? {};
-    if (returnCode === RETURN_CODE.congestion) return; // the message is repeated when its time has come
+    if (returnCode === RETURN_CODE.congestion) return; // retransmitted on timeout
     if (returnCode === RETURN_CODE.unknownTopic) this.#topicId = undefined;
     if (packet?.cmd !== "publish" || packet.messageId !== messageId) return;
     this.#settle();
@@ -209,7 +207,7 @@ export class SnClient {
     if (topic !== undefined) this.#port.message(topic, payload);
   }
 
-  /** However often a subscriber wakes to publish, it asks for its messages in time. */
+  /** A subscriber polls on time, however often it wakes to publish. */
   #fallAsleep(): void {
     const { filter, sleepUs } = this.#settings;
     this.#phase = "asleep";
@@ -217,7 +215,7 @@ export class SnClient {
     this.#port.startTimer(SN_TIMERS.alive, Math.max(1, sleepUs! - passedUs));
   }
 
-  /** Awake: a ping after a silence. Asleep: time to ask for what has come. */
+  /** Sends PINGREQ: a keep-alive if active and idle, a poll if asleep. */
   #stayAlive(): void {
     const { keepAliveUs, sleepUs } = this.#settings;
     const periodUs = this.#phase === "asleep" ? sleepUs! : keepAliveUs;
@@ -234,7 +232,7 @@ export class SnClient {
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
 
-  /** While messages come that a sleeping client has asked for, their end is not overdue. */
+  /** Restarts the PINGRESP timeout while buffered messages are arriving. */
   #bePatient({ cmd }: SnPacket): void {
     if (this.#request?.packet.cmd !== "pingreq" || (cmd !== "publish" && cmd !== "register")) return;
     this.#request = { ...this.#request, triesLeft: this.#settings.retries };
@@ -253,7 +251,7 @@ export class SnClient {
     this.#port.startTimer(SN_TIMERS.response, this.#settings.retryAfterUs);
   }
 
-  /** Whether this answers what was asked; then nothing is under way any more. */
+  /** Clears the outstanding request if it matches; returns whether it did. */
   #isAnswered(cmd: SnPacket["cmd"], messageId?: number): boolean {
     const packet = this.#request?.packet;
     if (packet?.cmd !== cmd || (messageId !== undefined && (packet as { messageId?: number }).messageId !== messageId))
@@ -276,7 +274,7 @@ export class SnClient {
     this.#port.startTimer(SN_TIMERS.reconnect, delayUs);
   }
 
-  /** Everything that belongs to a session; messages stay. */
+  /** Clears the session state but keeps queued messages. */
   #forget(): void {
     this.#settle();
     this.#port.stopTimer(SN_TIMERS.alive);
@@ -293,7 +291,7 @@ export class SnClient {
   }
 
   #send(packet: SnPacket): void {
-    // What is published without a connection keeps none alive: nobody answers that it is gone.
+    // QoS −1 does not count as keep-alive: it would not reveal a lost session.
     if (packet.cmd !== "publish" || packet.qos >= 0) this.#lastSentUs = this.#port.clockUs();
     this.#port.send(packet);
   }

@@ -8,42 +8,42 @@ interface Waiting {
   readonly payload: Uint8Array;
 }
 
-/** What the gateway has asked of a client, until it is answered. */
+/** An unanswered request to a client. */
 export interface Request {
   readonly packet: SnPacket & { readonly messageId: number };
   readonly triesLeft: number;
   readonly dueUs: number;
 }
 
-/** What the gateway knows of a client. */
+/** Per-client state. */
 export interface Session {
   /** `undefined`: it has not subscribed. */
   subscription: { readonly filter: string; readonly qos: number } | undefined;
-  /** Ids whose topics the client knows. */
+  /** Topic IDs registered with the client. */
   known: Set<number>;
   waiting: Waiting[];
   request: Request | undefined;
   isAsleep: boolean;
-  /** A sleeping client has asked for its messages, and waits for the end of them. */
+  /** A sleeping client has polled and awaits PINGRESP. */
   isFetching: boolean;
   messageId: number;
   heardUs: number;
-  /** After this silence (one and a half times as long) it counts as lost; 0: never. */
+  /** Keep-alive or sleep duration; the client is lost after 1.5 times this. 0 for never. */
   aliveS: number;
 }
 
-/** A number for the next request to a client. */
+/** Allocates the next message ID. */
 export function nextId(session: Session): number {
   session.messageId = (session.messageId % MESSAGE_IDS) + 1;
   return session.messageId;
 }
 
-/** Whether a client sleeps and has not asked for its messages. */
+/** Whether a client is asleep and not polling. */
 export function isResting({ isAsleep, isFetching }: Session): boolean {
   return isAsleep && !isFetching;
 }
 
-/** A request once more. */
+/** Sets DUP on a PUBLISH. */
 export function repetitionOf(packet: Request["packet"]): Request["packet"] {
   return packet.cmd === "publish" ? { ...packet, dup: true } : packet;
 }

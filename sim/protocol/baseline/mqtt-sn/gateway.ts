@@ -1,9 +1,7 @@
 /**
- * An MQTT-SN gateway with its broker: clients connect, register topics and publish; it passes messages on to those who
- * subscribed. Without input or output of its own.
- *
- * Towards each client one request is under way at a time (a topic to register, a QoS 1 message). For a client that sleeps messages
- * wait until it asks for them.
+ * An MQTT-SN gateway with an integrated broker; it does no I/O itself.
+ * One request per client is outstanding at a time (REGISTER or a QoS 1 PUBLISH). Messages for a sleeping client are buffered until it
+ * polls.
  */
 import type { Address, PlainData } from "../../../host.ts";
 import { topicMatches } from "../mqtt/topic.ts";
@@ -16,18 +14,18 @@ export interface SnGatewayPort {
   send(to: Address, packet: SnPacket): void;
   /** The gateway has one timer. */
   startTimer(delayUs: number): void;
-  /** A message came from a client. */
+  /** Delivers a client's message to the application. */
   message(topic: string, payload: Uint8Array): void;
-  /** The topic behind a predefined id, or `undefined` where there is none. */
+  /** The topic of a predefined ID, if any. */
   predefinedTopic(topicId: number): string | undefined;
-  /** A message was dropped because too many wait for a client. */
+  /** Reports a message dropped from a client's full queue. */
   overflow(): void;
 }
 
 export interface SnGatewaySettings {
   readonly retryAfterUs: number;
   readonly retries: number;
-  /** Messages that wait for one client at most. */
+  /** Queue capacity per client. */
   readonly queueMessages: number;
 }
 
@@ -38,18 +36,18 @@ interface SavedGateway {
 }
 
 const US_PER_S = 1_000_000;
-/** MQTT-SN 1.2 §7.2: a gateway waits half as long again for clients with short periods. */
+/** MQTT-SN 1.2 §7.2: 50 % tolerance for short keep-alive periods. */
 const TOLERANCE = 1.5;
 const TOPIC_IDS = 65_535;
 
 export class SnGateway {
   readonly #settings: SnGatewaySettings;
   readonly #port: SnGatewayPort;
-  /** Topics by id, from 1 on. */
+  /** Topic names; the ID is the index plus one. */
   readonly #topics: string[];
   readonly #idOf: Map<string, number>;
   readonly #sessions: Map<Address, Session>;
-  /** Whether the timer runs. Every request waits equally long, so that the first one's time is up first. */
+  /** One timer suffices: all timeouts are equal, so the oldest request expires first. */
   #isTimed: boolean;
 
   constructor(settings: SnGatewaySettings, port: SnGatewayPort, state: PlainData | undefined) {
@@ -67,7 +65,7 @@ export class SnGateway {
     this.#isTimed = saved?.isTimed ?? false;
   }
 
-  /** The gateway boots, maybe with the sessions of before: what they await is repeated. */
+  /** At boot, retransmits the requests of any restored sessions. */
   start(): void {
     this.timer();
   }
@@ -91,7 +89,7 @@ export class SnGateway {
     }
   }
 
-  /** Passes a message on to everyone who wants it. */
+  /** Queues a message for every matching subscriber. */
   publish(topic: string, payload: Uint8Array): void {
     let topicId: number | undefined;
     for (const [address, session] of this.#sessions) {
@@ -110,14 +108,14 @@ export class SnGateway {
     }
   }
 
-  /** Repeats what was not answered in time. */
+  /** Retransmits overdue requests. */
   timer(): void {
     const nowUs = this.#port.clockUs();
     this.#isTimed = false;
     let nextUs = Number.POSITIVE_INFINITY;
     for (const [address, session] of this.#sessions) {
       const isDue = session.request !== undefined && session.request.dueUs <= nowUs;
-      // Who sleeps answers later: see #serve.
+      // Sleeping clients are retried when they poll: see #flush.
       if (isDue && isResting(session)) continue;
       if (isDue) this.#repeat(session, address);
       if (session.request !== undefined) nextUs = Math.min(nextUs, session.request.dueUs);
@@ -157,7 +155,7 @@ export class SnGateway {
     this.#serve(session, from);
   }
 
-  /** The gateway tells an unknown client so, and the client connects with a new session (§6.11): its topics and subscription are gone. */
+  /** DISCONNECT makes an unknown client start a new session (§6.11); its topics and subscription are gone. */
   #disown(client: Address): void {
     this.#port.send(client, { cmd: "disconnect", durationS: undefined });
   }
@@ -176,7 +174,7 @@ export class SnGateway {
         break;
       case "subscribe":
         session.subscription = { filter: packet.topic, qos: packet.qos };
-        // Of a filter with wildcards the topics are registered as messages come (§6.10).
+        // Topics matching a wildcard filter are registered as messages arrive (§6.10).
         this.#port.send(from, {
           cmd: "suback",
           qos: packet.qos,
@@ -218,10 +216,10 @@ export class SnGateway {
     this.publish(topic, payload);
   }
 
-  /** Sends a client what waits for it, as long as no answer has to be waited for. */
+  /** Sends a client's queued messages until one needs an answer. */
   #serve(session: Session, to: Address): void {
     if (isResting(session)) return;
-    // Overdue here is only what was not repeated while the client slept.
+    // Only a request that timed out during sleep is overdue here.
     if (session.request !== undefined && session.request.dueUs <= this.#port.clockUs())
       this.#ask(repetitionOf(session.request.packet), session, to);
     while (session.request === undefined && session.waiting.length > 0) {
@@ -258,7 +256,7 @@ export class SnGateway {
     this.#port.startTimer(delayUs);
   }
 
-  /** After the last repetition the client counts as lost. */
+  /** Drops the session when retries run out. */
   #repeat(session: Session, to: Address): void {
     const { packet, triesLeft } = session.request!;
     if (triesLeft === 0) {
@@ -281,7 +279,7 @@ export class SnGateway {
     return aliveS > 0 && this.#port.clockUs() - heardUs > TOLERANCE * aliveS * US_PER_S;
   }
 
-  /** A topic's id; 0 where all are taken. */
+  /** Returns a topic's ID; 0 if none is free. */
   #register(topic: string): number {
     const known = this.#idOf.get(topic);
     if (known !== undefined) return known;

@@ -1,4 +1,4 @@
-/** MQTT-SN as a scenario names it: MQTT for sensors, over UDP. */
+/** MQTT-SN protocol definition and settings: MQTT for sensors, over UDP. */
 import type { Protocol } from "../../../host.ts";
 import { FORWARDING_FACTS, OVERFLOW_FACT } from "../../mesh/facts.ts";
 import {
@@ -21,9 +21,9 @@ import { SnClientNode, SnGatewayNode, type SnNetwork } from "./nodes.ts";
 import { encodeSn, type SnQos } from "./packet.ts";
 import { MQTT_SN_PARAMETERS, type MqttSnValues } from "./settings.ts";
 
-/** Messages that the gateway holds for one client: as the MQTT broker here. */
+/** Gateway queue per client; the same as the MQTT broker's. */
 const GATEWAY_QUEUE_MESSAGES = 1000;
-/** Of topics that nodes and gateway know before they meet (MQTT-SN 1.2 §6.3): 0 and 65535 are reserved. */
+/** Highest predefined topic ID (MQTT-SN 1.2 §6.3); 0 and 65535 are reserved. */
 const TOPIC_ID_MAX = 65_534;
 
 function build(values: MqttSnValues, context: ProtocolContext): Protocol {
@@ -70,7 +70,7 @@ function networkOf(values: MqttSnValues, context: ProtocolContext): SnNetwork {
   };
 }
 
-/** Without a connection there is none to keep alive: a reading is the sign. */
+/** QoS −1 has no connection, so a repeated reading is the heartbeat. */
 function snLifeSigns({ qos, keepAlive }: MqttSnValues, context: ProtocolContext): LifeSigns {
   const signs = lifeSignsOf({ keepAlive, connection: "kept" }, context);
   return qos < 0 ? { ...signs, silenceUs: silenceUsOf(context) } : signs;

@@ -1,4 +1,4 @@
-/** Nodes that speak MQTT-SN: clients in the field, and the gateway with its broker. */
+/** MQTT-SN client and gateway nodes, which connect the state machines to the host. */
 
 import type { Address, Host, PlainData } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
@@ -27,7 +27,7 @@ type SavedNode = {
 /** The gateway's only timer. */
 const GATEWAY_TIMER = 0;
 
-/** Samples in, messages out; frames between neighbours are other protocols'. */
+/** Common base. MQTT-SN uses only datagrams, so raw frames count as malformed. */
 abstract class SnNode extends ReportingNode {
   protected readonly reader: Reader;
 

@@ -1,9 +1,9 @@
-/** Packets of MQTT-SN 1.2 (A. Stanford-Clark, H. L. Truong, 2013) that sensors and their gateway exchange, as datagrams. */
+/** MQTT-SN 1.2 packet codec (A. Stanford-Clark, H. L. Truong, 2013). */
 
 /** −1: published without a connection; 0 at most once; 1 at least once. */
 export type SnQos = -1 | 0 | 1;
 
-/** What a topic id stands for: one that was registered, or one that both sides knew before. */
+/** Topic ID type. */
 export type TopicKind = "registered" | "predefined";
 
 export const RETURN_CODE = { accepted: 0, congestion: 1, unknownTopic: 2 } as const;
@@ -27,10 +27,10 @@ export type SnPacket =
       readonly messageId: number;
       readonly returnCode: number;
     }
-  /** With a client identifier: a sleeping client asks for what has come meanwhile. */
+  /** With a client ID: a sleeping client polls for buffered messages. */
   | { readonly cmd: "pingreq"; readonly clientId: string }
   | { readonly cmd: "pingresp" }
-  /** With a duration: the client falls asleep for so long. */
+  /** With a duration: the client goes to sleep. */
   | { readonly cmd: "disconnect"; readonly durationS: number | undefined };
 
 export interface PublishPacket {
@@ -65,7 +65,7 @@ const DUP = 0x80;
 const QOS_SHIFT = 5;
 const CLEAN_SESSION = 0x04;
 const TOPIC_KINDS: readonly TopicKind[] = ["registered", "predefined"];
-/** Longer packets say their length in three bytes. */
+/** Longer packets use a three-byte length field. */
 const SHORT_BYTES_MAX = 255;
 const LONG_LENGTH = 0x01;
 
@@ -94,7 +94,7 @@ const NOTHING = new Uint8Array(0);
 const word = (value: number): readonly [number, number] => [value >>> 8, value & 0xff];
 const qosBits = (qos: SnQos): number => (qos & 3) << QOS_SHIFT;
 
-/** The fields of a fixed length, and the one behind them that takes the rest. */
+/** Encodes the fixed-length fields and the variable-length last field. */
 function partsOf(packet: SnPacket): { readonly head: readonly number[]; readonly tail: Uint8Array } {
   switch (packet.cmd) {
     case "connect": {
@@ -127,7 +127,7 @@ function partsOf(packet: SnPacket): { readonly head: readonly number[]; readonly
   }
 }
 
-/** The packet in a datagram; `undefined` where it holds none that is in use. Never throws. A payload is a view of it. */
+/** Decodes a datagram; `undefined` if malformed or unsupported. Never throws. A payload is a view of `bytes`. */
 export function decodeSn(bytes: Uint8Array): SnPacket | undefined {
   const isLong = bytes[0] === LONG_LENGTH;
   const length = isLong ? (bytes[1] << 8) | bytes[2] : bytes[0];
@@ -137,7 +137,6 @@ export function decodeSn(bytes: Uint8Array): SnPacket | undefined {
   return cmd === undefined ? undefined : packetOf(cmd, new Fields(bytes.subarray(start)));
 }
 
-/** Reads fields one after the other. */
 class Fields {
   private readonly bytes: Uint8Array;
   private at = 0;
@@ -157,7 +156,7 @@ class Fields {
   rest(): Uint8Array {
     return this.bytes.subarray(this.at);
   }
-  /** `undefined` where it is no UTF-8. */
+  /** `undefined` for invalid UTF-8. */
   text(): string | undefined {
     try {
       return fromUtf8.decode(this.rest());
@@ -167,7 +166,7 @@ class Fields {
   }
 }
 
-/** Bytes of the fields before the last, which takes the rest; `exactly` where there is none. */
+/** Minimum body length; `exactly` if there is no variable-length field. */
 const LENGTHS: { readonly [cmd in SnPacket["cmd"]]: { readonly least: number; readonly exactly?: true } } = {
   connect: { least: 5 },
   connack: { least: 1, exactly: true },
@@ -235,7 +234,7 @@ function publishIn(fields: Fields): PublishPacket | undefined {
   return { cmd: "publish", topicKind, topicId, messageId, qos, dup: (flags & DUP) !== 0, payload: fields.rest() };
 }
 
-/** QoS 2 is not in use. */
+/** QoS 2 is unsupported. */
 function qosIn(flags: number): SnQos | undefined {
   const bits = (flags >>> QOS_SHIFT) & 3;
   if (bits === 2) return undefined;

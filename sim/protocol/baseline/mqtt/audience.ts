@@ -1,10 +1,10 @@
-/** Who listens to messages that pass through a broker at the gateway. */
+/** Subscriber selection and gateway checks for MQTT and MQTT-SN. */
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 
 /**
- * The broker is at the gateway; brokers of several gateways are not bridged, so each has the messages of its own nodes.
- * @param name of the protocol, for sentences
- * @throws ProtocolSettingError where that leaves members of the audience without messages
+ * Checks that brokers can serve all subscribers. Each gateway has its own broker, and brokers are not bridged.
+ * @param name the protocol's name, for error messages
+ * @throws ProtocolSettingError if subscribers would miss messages
  */
 export function checkGateways(name: string, { gateways, audience }: ProtocolContext): void {
   if (gateways === 0) {
@@ -23,7 +23,10 @@ export function checkGateways(name: string, { gateways, audience }: ProtocolCont
   }
 }
 
-/** Which nodes subscribe. @throws ProtocolSettingError where that is open */
+/**
+ * Returns a test for whether a node subscribes.
+ * @throws ProtocolSettingError if the subscribers are unknown
+ */
 export function memberRule(name: string, { audience, isAudienceMember }: ProtocolContext): (node: string) => boolean {
   if (audience === "sink") return () => false;
   if (audience === "all") return () => true;

@@ -1,12 +1,12 @@
-/** Bytes that a socket did not take at once, in order. */
+/** Buffering for short socket writes. */
 import { joinedBytes } from "../../../base/bytes.ts";
 
 const EMPTY = new Uint8Array(0);
 
-/** Takes bytes, returns how many it accepted. */
+/** Returns the number of bytes accepted. */
 export type Write = (bytes: Uint8Array) => number;
 
-/** What waits for room in a socket's buffer. */
+/** Bytes waiting for room in a socket's send buffer, in order. */
 export class Backlog {
   #bytes: Uint8Array;
 
@@ -14,7 +14,6 @@ export class Backlog {
     this.#bytes = bytes;
   }
 
-  /** The waiting bytes: the whole state. */
   get bytes(): Uint8Array {
     return this.#bytes;
   }
@@ -23,12 +22,12 @@ export class Backlog {
     return this.#bytes.length === 0;
   }
 
-  /** Writes what the socket takes and keeps the rest behind what waits already. */
+  /** Writes what the socket accepts and queues the rest. */
   send(bytes: Uint8Array, write: Write): void {
     this.#bytes = this.isEmpty ? rest(bytes, write(bytes)) : joinedBytes([this.#bytes, bytes]);
   }
 
-  /** There is room again: writes what the socket takes. */
+  /** Writes queued bytes when the socket has room. */
   drain(write: Write): void {
     if (!this.isEmpty) this.#bytes = rest(this.#bytes, write(this.#bytes));
   }

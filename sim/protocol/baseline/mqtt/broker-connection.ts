@@ -1,4 +1,4 @@
-/** One client's byte stream, as the broker sees it. */
+/** One client's connection to the broker. */
 import type { PlainData } from "../../../host.ts";
 import { Backlog, type Write } from "./backlog.ts";
 import { PacketDecoder } from "./decoder.ts";
@@ -19,9 +19,9 @@ export class BrokerConnection {
   /** `undefined` until CONNECT was accepted. */
   clientId: string | undefined;
   lastHeardUs: number;
-  /** For how long the client may be silent; `Infinity`: for ever. */
+  /** Idle timeout; `Infinity` for none. */
   allowanceUs: number;
-  /** What is published when the client is lost; `undefined`: nothing, or it took leave. */
+  /** Last will; `undefined` if there is none or after DISCONNECT. */
   will: Message | undefined;
 
   constructor(nowUs: number, allowanceUs: number, pending?: Uint8Array, backlog?: Uint8Array) {
@@ -33,7 +33,7 @@ export class BrokerConnection {
 
   static restore(state: PlainData): BrokerConnection {
     const saved = state as unknown as ConnectionState;
-    // Infinity does not survive JSON: "for ever" is written as −1.
+    // JSON has no Infinity, so it is stored as −1.
     const allowanceUs = saved.allowanceUs < 0 ? Number.POSITIVE_INFINITY : saved.allowanceUs;
     const connection = new BrokerConnection(saved.lastHeardUs, allowanceUs, saved.pending, saved.backlog);
     connection.clientId = saved.clientId ?? undefined;
@@ -41,17 +41,16 @@ export class BrokerConnection {
     return connection;
   }
 
-  /** The instant at which the client counts as gone if nothing is heard until then. */
+  /** When the idle timeout expires. */
   get deadlineUs(): number {
     return this.lastHeardUs + this.allowanceUs;
   }
 
-  /** Whether all that was sent is with the socket. */
+  /** Whether the socket has accepted everything sent. */
   get isFlowing(): boolean {
     return this.#backlog.isEmpty;
   }
 
-  /** Bytes that wait for the socket. */
   get waitingBytes(): number {
     return this.#backlog.bytes.length;
   }

@@ -1,24 +1,24 @@
 /** What a broker needs: its world, and its settings. */
 import type { OutboxLimits } from "./outbox.ts";
 
-/** What a broker needs of the world. */
+/** The broker's I/O interface. */
 export interface BrokerPort {
   clockUs(): number;
   /** Queues bytes on a stream and returns how many were accepted. */
   write(stream: number, bytes: Uint8Array): number;
-  /** Closes a stream; nothing more is reported about it. */
+  /** Closes a stream; no further events follow for it. */
   close(stream: number): void;
   /** (Re)starts the broker's only timer. */
   startTimer(delayUs: number): void;
-  /** A client published a message, or its will was done. */
+  /** Delivers a published message or will to the application. */
   message(topic: string, payload: Uint8Array): void;
-  /** A client sent bytes that are no MQTT, or a packet that it must not send. */
+  /** Reports invalid bytes or a protocol violation. */
   malformed(): void;
-  /** A message for a subscriber was dropped, its queue being full, or could not be retained. */
+  /** Reports a message dropped from a full queue, or not retained for lack of room. */
   overflow(): void;
 }
 
 export interface BrokerSettings extends OutboxLimits {
-  /** How long an open stream may wait with its CONNECT. */
+  /** Time allowed from opening a stream to CONNECT. */
   readonly connectTimeoutUs: number;
 }

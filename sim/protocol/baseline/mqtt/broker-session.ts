@@ -1,4 +1,4 @@
-/** A broker's session of one client, which outlives its connection. */
+/** A client's session, which can outlive its connection. */
 import type { PlainData } from "../../../host.ts";
 import { Outbox, type OutboxLimits } from "./outbox.ts";
 import type { Qos, Subscription } from "./packet.ts";
@@ -13,19 +13,18 @@ interface SessionState {
   readonly received: readonly number[];
 }
 
-/** Sessions that a broker keeps: own choice, a bound on what names misread, or made up, can make it hold. */
+/** Our choice: bounds the memory that corrupt or forged client IDs can use. */
 const SESSIONS_MAX = 65_536;
-/** A stream number that no connection has. */
 export const NO_STREAM = -1;
 
 export class BrokerSession {
   readonly clientId: string;
   readonly outbox: Outbox;
   cleanSession: boolean;
-  /** The connection that the session is on now, or {@link NO_STREAM}. */
+  /** The current connection, or {@link NO_STREAM}. */
   stream: number;
   readonly #subscriptions = new Map<string, Qos>();
-  /** Identifiers of QoS 2 messages that came and that the client has not released yet. */
+  /** IDs of QoS 2 messages awaiting PUBREL. */
   readonly #received = new Set<number>();
 
   constructor(clientId: string, cleanSession: boolean, stream: number, limits: OutboxLimits, outbox?: PlainData) {
@@ -43,7 +42,7 @@ export class BrokerSession {
     return session;
   }
 
-  /** Adds a well-formed filter, or replaces the one that reads the same. */
+  /** Adds or replaces a well-formed filter. */
   subscribe(filter: string, qos: Qos): void {
     this.#subscriptions.set(filter, qos);
   }
@@ -52,19 +51,19 @@ export class BrokerSession {
     this.#subscriptions.delete(filter);
   }
 
-  /** A message of QoS 2 came from the client. False where it had come before (clause 4.3.3). */
+  /** Records a QoS 2 message; false for a duplicate (clause 4.3.3). */
   receive(messageId: number): boolean {
     const isNew = !this.#received.has(messageId);
     this.#received.add(messageId);
     return isNew;
   }
 
-  /** The client will not send that message again: its identifier is free for another. */
+  /** Frees a QoS 2 message ID on PUBREL. */
   release(messageId: number): void {
     this.#received.delete(messageId);
   }
 
-  /** The quality of service at which this client wants a topic, or `undefined`: overlapping filters give one message. */
+  /** Highest QoS among the filters matching a topic, or `undefined`. */
   wants(topic: string): Qos | undefined {
     let best: Qos | undefined;
     for (const [filter, qos] of this.#subscriptions)
@@ -82,7 +81,7 @@ export class BrokerSession {
   }
 }
 
-/** Where there are too many sessions, the one that began first is forgotten among those whose clients are away. */
+/** Above the session limit, evicts the oldest disconnected session. */
 export function forgetBeyondLimit(sessions: Map<string, BrokerSession>): void {
   if (sessions.size <= SESSIONS_MAX) return;
   for (const { clientId, stream } of sessions.values()) {

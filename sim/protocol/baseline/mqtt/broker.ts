@@ -1,7 +1,4 @@
-/**
- * An MQTT 3.1.1 broker without input or output of its own: many byte streams in, messages to the application and to
- * subscribers out. It asks for no names and passwords.
- */
+/** An MQTT 3.1.1 broker with its connections, sessions and retained messages. It does no I/O itself and no authentication. */
 import type { PlainData } from "../../../host.ts";
 import { BrokerConnection } from "./broker-connection.ts";
 import type { BrokerPort, BrokerSettings } from "./broker-port.ts";
@@ -57,17 +54,14 @@ export class Broker {
     this.#timerAtUs = saved.timerAtUs < 0 ? Number.POSITIVE_INFINITY : saved.timerAtUs;
   }
 
-  /** Clients that are connected now. */
+  /** Number of connected clients. */
   get clients(): number {
     let connected = 0;
     for (const connection of this.#connections.values()) if (connection.clientId !== undefined) connected += 1;
     return connected;
   }
 
-  /**
-   * Boot, or boot after a crash: streams of before do not count any more, persistent sessions do. Wills go with their streams:
-   * not the clients were lost.
-   */
+  /** At boot, drops old connections but keeps persistent sessions. Wills are discarded, since the clients did not fail. */
   start(): void {
     for (const [stream, connection] of [...this.#connections]) {
       connection.will = undefined;
@@ -76,7 +70,6 @@ export class Broker {
     this.#timerAtUs = Number.POSITIVE_INFINITY;
   }
 
-  /** A client opened a stream. */
   opened(stream: number): void {
     const connection = new BrokerConnection(this.#port.clockUs(), this.#settings.connectTimeoutUs);
     this.#connections.set(stream, connection);
@@ -87,7 +80,7 @@ export class Broker {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
     const { packets, failure } = connection.decoder.push(bytes);
-    // Clause 3.1.2.10 asks for packets: bytes alone may belong to one that never ends, its length having been misread.
+    // Clause 3.1.2.10 counts only whole packets: with a corrupt length, a packet may never end.
     if (packets.length > 0) connection.lastHeardUs = this.#port.clockUs();
     for (const packet of packets) {
       if (!this.#connections.has(stream)) return;
@@ -107,7 +100,7 @@ export class Broker {
     if (session !== undefined) this.#flush(session, connection);
   }
 
-  /** A stream is gone. Unless its client had taken leave, it is lost, and its will is done (clause 3.1.2.5). */
+  /** Handles a closed stream; publishes the will unless the client sent DISCONNECT (clause 3.1.2.5). */
   closed(stream: number): void {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
@@ -121,7 +114,7 @@ export class Broker {
     if (connection.will !== undefined) this.#take(connection.will);
   }
 
-  /** The timer: lets go of clients that were silent for too long. */
+  /** Disconnects clients whose idle timeout has expired. */
   timer(): void {
     this.#timerAtUs = Number.POSITIVE_INFINITY;
     const nowUs = this.#port.clockUs();
@@ -131,7 +124,7 @@ export class Broker {
     this.#armTimer(earliestUs);
   }
 
-  /** Passes a message to every subscriber, in the order in which their sessions began, and keeps it where it says so. */
+  /** Sends a message to every subscriber in session order, and retains it if flagged. */
   publish({ topic, payload, qos, retain }: Message): void {
     if (retain && !this.#retained.keep({ topic, payload, qos, retain })) this.#port.overflow();
     for (const session of this.#sessions.values()) {
@@ -152,7 +145,7 @@ export class Broker {
     } satisfies BrokerState;
   }
 
-  /** Acts on a packet; false where a client must not send it (now). */
+  /** Returns false on a protocol violation. */
   #accept(stream: number, connection: BrokerConnection, packet: MqttPacket): boolean {
     const session = this.#sessionOf(connection);
     if (session === undefined) return packet.cmd === "connect" && this.#connect(stream, connection, packet);
@@ -199,10 +192,10 @@ export class Broker {
       this.#drop(stream);
       return true;
     }
-    // A client that chose no name of its own gets one that no other connection has (clause 3.1.3.1).
+    // An empty client ID is replaced by a unique one (clause 3.1.3.1).
     const clientId = packet.clientId === "" ? `\0${stream}` : packet.clientId;
     const before = this.#sessions.get(clientId);
-    // Clause 3.1.4: the newer connection of a client takes the older one's place.
+    // Clause 3.1.4: a client's new connection replaces its old one.
     if (before !== undefined && before.stream !== NO_STREAM) this.#drop(before.stream);
     const kept = packet.cleanSession ? undefined : this.#sessions.get(clientId);
     const session = kept ?? new BrokerSession(clientId, packet.cleanSession, stream, this.#settings);
@@ -227,7 +220,7 @@ export class Broker {
     if (isNew) this.#take({ topic, payload, qos, ...(retain && { retain }) });
   }
 
-  /** A message for the application and for subscribers. */
+  /** Passes a message to the application and the subscribers. */
   #take(message: Message): void {
     this.#port.message(message.topic, message.payload);
     this.publish(message);
@@ -245,7 +238,7 @@ export class Broker {
 
   #pass(session: BrokerSession, message: Message): void {
     const connection = this.#connections.get(session.stream);
-    // To whom is away, only what will be acknowledged is kept (clause 4.3.1: QoS 0 is at most once).
+    // QoS 0 is not queued for disconnected clients (clause 4.3.1: at most once).
     if (connection === undefined && message.qos === 0) return;
     if (!session.outbox.offer(message)) this.#port.overflow();
     else if (connection !== undefined) this.#flush(session, connection);
@@ -263,7 +256,7 @@ export class Broker {
     const connection = this.#connections.get(stream);
     if (connection === undefined) return;
     connection.send(bytesOf(packet), (bytes) => this.#port.write(stream, bytes));
-    // A client that asks for more answers than it reads is let go, or its answers would fill the memory.
+    // Drop a client that does not read its responses, to bound memory.
     if (connection.waitingBytes > PACKET_LIMIT) this.#drop(stream);
   }
 
@@ -281,7 +274,7 @@ export class Broker {
     this.#port.close(stream);
   }
 
-  /** One timer for all: it stands at the earliest deadline known when it was set, and is not moved by later packets. */
+  /** One timer serves all connections; it is only ever moved earlier. */
   #armTimer(deadlineUs: number): void {
     if (deadlineUs >= this.#timerAtUs) return;
     this.#timerAtUs = deadlineUs;

@@ -1,4 +1,4 @@
-/** The MQTT variants that a scenario may name. */
+/** Protocol definitions for `mqtt` and `mqtt-deadband`, with their notes for the user. */
 import { describe } from "../../../base/parameters.ts";
 import { type Facts, FORWARDING_FACTS, OVERFLOW_FACT } from "../../mesh/facts.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";
@@ -31,7 +31,7 @@ export const mqtt = defineProtocol({
   facts: MQTT_FACTS,
 });
 
-/** Report by exception on the raw value: what an engineer would do to save MQTT messages. */
+/** Send-on-delta: the usual way to save MQTT messages. */
 export const mqttDeadband = defineProtocol({
   summary: "MQTT 3.1.1 that publishes a sample only when it differs from the last one published by more than delta.",
   source: SOURCE,
@@ -43,7 +43,7 @@ export const mqttDeadband = defineProtocol({
   facts: MQTT_FACTS,
 });
 
-/** Kind → protocol, as scenarios name them. */
+/** The protocols by scenario name. */
 export const MQTT_PROTOCOLS = {
   mqtt: alsoOnLora(mqtt, () => undefined),
   "mqtt-deadband": alsoOnLora(mqttDeadband, ({ delta }) => delta),

@@ -1,4 +1,4 @@
-/** An MQTT node of the field: it publishes its samples and, as a member of the audience, subscribes to everybody's. */
+/** An MQTT sensor node: publishes its samples and, if it is a subscriber, subscribes to all nodes' topics. */
 
 import type { Host, PlainData, SampleBlock, StreamClosure, StreamId } from "../../../host.ts";
 import type { Comparison } from "../../mesh/comparing.ts";
@@ -48,7 +48,7 @@ export class MqttClientNode extends ReportingNode {
     return this.#session.outstanding;
   }
 
-  /** Takes leave of the broker and stays off. */
+  /** Sends DISCONNECT and stays offline. */
   disconnect(): void {
     this.#session.disconnect();
   }
@@ -101,7 +101,7 @@ export class MqttClientNode extends ReportingNode {
   }
 }
 
-/** What the session asks of its node. */
+/** Adapts the node's host to the session's I/O interface. */
 class NodePort implements ClientPort {
   readonly reader: Reader;
   readonly #host: Host;

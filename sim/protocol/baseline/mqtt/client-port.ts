@@ -3,46 +3,44 @@ import type { OutboxLimits } from "./outbox.ts";
 import type { Subscription } from "./packet.ts";
 import type { StatusMessages } from "./status.ts";
 
-/** The client's timers, as small integers of its own. */
+/** The client's timer IDs. */
 export const CLIENT_TIMERS = { keepAlive: 0, response: 1, reconnect: 2 } as const;
 export type ClientTimer = (typeof CLIENT_TIMERS)[keyof typeof CLIENT_TIMERS];
 
-/** What a session needs of the world. */
+/** The session's I/O interface. */
 export interface ClientPort {
-  /** The client identifier. */
   readonly clientId: string;
   clockUs(): number;
   /** A draw in [0, 1). */
   random(): number;
-  /** Asks for a byte stream to the broker; `opened` or `closed` of the session follows. */
+  /** Opens a stream to the broker; the session's `onOpen` or `onClose` follows. */
   open(): void;
   /** Queues bytes and returns how many were accepted. */
   write(bytes: Uint8Array): number;
-  /** Closes the stream; nothing more is reported about it. */
+  /** Closes the stream; no further events follow for it. */
   close(): void;
   startTimer(timer: ClientTimer, delayUs: number): void;
   stopTimer(timer: ClientTimer): void;
-  /** A message that the broker sent. */
+  /** Delivers a message from the broker. */
   message(topic: string, payload: Uint8Array): void;
-  /** The client is connected again, and nothing waits that would tell its state. */
+  /** Called after reconnecting with an empty queue, so that the node can republish its state. */
   renewed(): void;
-  /** Bytes came that are no MQTT, or a packet that a broker must not send. */
+  /** Reports invalid bytes or a protocol violation. */
   malformed(): void;
 }
 
-/** The same for all clients of a protocol. */
 export interface ClientSettings extends OutboxLimits {
   /** 0 switches the keep-alive off. */
   readonly keepAliveUs: number;
   readonly cleanSession: boolean;
-  /** Connects for each message and takes leave; left out: it stays connected. */
+  /** Connect for each message and then disconnect, instead of staying connected. */
   readonly isBrief?: true | undefined;
-  /** How long CONNACK may take before the connection is given up; PINGRESP has until the next keep-alive, if that is later. */
+  /** CONNACK timeout. PINGRESP may take until the next keep-alive, if that is later. */
   readonly responseTimeoutUs: number;
   readonly reconnectMinUs: number;
   readonly reconnectMaxUs: number;
-  /** Asked for after every CONNACK. */
+  /** Subscribed after every CONNACK. */
   readonly subscriptions: readonly Subscription[];
-  /** Its last will, and what it says when it is back; left out: neither. */
+  /** Birth and last-will messages, if any. */
   readonly status?: StatusMessages;
 }

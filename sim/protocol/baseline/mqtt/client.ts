@@ -1,12 +1,9 @@
 /**
- * An MQTT 3.1.1 client's session, without any input or output of its own: it is told what happened to its byte stream
- * and its timers, and acts through a {@link ClientPort}.
- *
- * After a lost connection it connects again after a random, exponentially growing delay and sends what was not
- * acknowledged once more, marked DUP: with a persistent session as clause 4.4 demands, with a clean session as client
- * libraries do (MQTT.js and Eclipse Paho keep their outgoing store across reconnections). Where nothing waits it says its state
- * again, as ESPHome does (mqtt_client.cpp, `check_connected`): the last message of QoS 0 may have gone down with the connection, and
- * a broker that restarted has forgotten all.
+ * An MQTT 3.1.1 client state machine, driven by stream and timer events; all I/O goes through a {@link ClientPort}.
+ * After a lost connection it reconnects with randomised exponential back-off and resends unacknowledged messages with DUP. Clause 4.4
+ * requires that for persistent sessions; MQTT.js and Eclipse Paho do it for clean ones too.
+ * If nothing is queued it republishes its state, as ESPHome does (mqtt_client.cpp, `check_connected`): the last QoS 0 message may be lost,
+ * or the broker may have restarted.
  */
 import type { PlainData } from "../../../host.ts";
 import { backoffUs } from "../backoff.ts";
@@ -32,8 +29,8 @@ type ClientState = {
 
 const US_PER_S = 1_000_000;
 /**
- * A client whose messages are not acknowledged, and that hears nothing at all for so many keep-alives, takes the connection for dead: as
- * long as Eclipse Paho's clients take, which ask after one and give up after another.
+ * With unacknowledged messages and nothing received for this many keep-alives, the connection is dead. Matches Eclipse Paho, which pings
+ * after one and gives up after another.
  */
 const DEAF_KEEP_ALIVES = 2;
 
@@ -44,7 +41,7 @@ export class ClientSession {
   #decoder = new PacketDecoder();
   #backlog = new Backlog();
   #phase: Phase = "off";
-  /** To connect since the last connection was lost. */
+  /** Connection attempts since the last loss. */
   #attempts = 0;
   #lastSentUs = 0;
   #lastHeardUs = 0;
@@ -69,7 +66,6 @@ export class ClientSession {
     return this.#phase === "connected";
   }
 
-  /** Whether one more message finds a place in the queue. */
   get hasRoom(): boolean {
     return this.#outbox.size < this.#settings.queueMessages;
   }
@@ -79,7 +75,7 @@ export class ClientSession {
     return this.#outbox.size;
   }
 
-  /** Connects, at boot or after a crash: a stream of before does not count any more. */
+  /** Connects at boot, discarding any earlier connection. */
   start(): void {
     const wasConnected = this.#phase !== "off";
     this.#forgetConnection();
@@ -87,7 +83,7 @@ export class ClientSession {
     if (this.#settings.isBrief !== true || this.#outbox.size > 0) this.#open();
   }
 
-  /** Queues a message, and sends it if the connection stands. False where the queue is full. */
+  /** Queues a message and sends it if connected. Returns false if the queue is full. */
   publish(message: Message): boolean {
     if (!this.#outbox.offer(message)) return false;
     if (this.#settings.isBrief === true) this.retry();
@@ -95,19 +91,18 @@ export class ClientSession {
     return true;
   }
 
-  /** A brief client for which messages wait connects again: it does not do so by itself. */
+  /** Reconnects a brief client with queued messages; such clients never retry by themselves. */
   retry(): void {
     if (this.#settings.isBrief === true && this.#phase === "off" && this.#outbox.size > 0) this.#open();
   }
 
-  /** Takes leave of the broker (DISCONNECT) and stays off. */
+  /** Sends DISCONNECT and stays offline. */
   disconnect(): void {
     if (this.#phase === "connected") this.#send({ cmd: "disconnect" });
     if (this.#phase === "connected" || this.#phase === "connecting") this.#port.close();
     this.#forgetConnection();
   }
 
-  /** The stream asked for is open. */
   opened(): void {
     if (this.#phase !== "opening") return;
     this.#phase = "connecting";
@@ -119,7 +114,6 @@ export class ClientSession {
     this.#port.startTimer(CLIENT_TIMERS.response, responseTimeoutUs);
   }
 
-  /** Bytes came. */
   received(bytes: Uint8Array): void {
     const { packets, failure } = this.#decoder.push(bytes);
     if (packets.length > 0) this.#lastHeardUs = this.#port.clockUs();
@@ -136,13 +130,12 @@ export class ClientSession {
     this.#giveUp();
   }
 
-  /** The socket has room again. */
   writable(): void {
     this.#backlog.drain((bytes) => this.#port.write(bytes));
     this.#flush();
   }
 
-  /** The stream is gone, or could not be opened. */
+  /** The stream closed, or could not be opened. */
   closed(): void {
     if (this.#phase === "off" || this.#phase === "waiting") return;
     this.#forgetConnection();
@@ -168,7 +161,7 @@ export class ClientSession {
     } satisfies ClientState;
   }
 
-  /** Acts on a packet; false where a broker must not send it (now). */
+  /** Returns false on a protocol violation. */
   #accept(packet: MqttPacket): boolean {
     if (this.#phase === "connecting") return packet.cmd === "connack" && this.#connack(packet.returnCode);
     switch (packet.cmd) {
@@ -177,7 +170,7 @@ export class ClientSession {
         this.#port.message(packet.topic, packet.payload);
         return true;
       case "puback":
-        // An acknowledgement of nothing (say, of what an earlier connection sent) is harmless.
+        // A stray PUBACK, e.g. from an earlier connection, is harmless.
         if (this.#outbox.acknowledge(packet.messageId)) this.#flush();
         return true;
       case "pingresp":
@@ -210,8 +203,8 @@ export class ClientSession {
   }
 
   /**
-   * The timer runs from the last look, not from the last packet: so it costs one event a period, not one a packet. A PINGREQ
-   * that was not answered by the next keep-alive ends the connection, as in Contiki-NG (mqtt.c).
+   * The timer is not reset per packet, so it costs one event per period. A PINGREQ unanswered by the next keep-alive ends the connection,
+   * as in Contiki-NG (mqtt.c).
    */
   #keepAlive(): void {
     if (this.#phase !== "connected") return;
@@ -236,7 +229,7 @@ export class ClientSession {
     this.#send({ cmd: "pingreq" });
   }
 
-  /** New messages leave only while nothing waits for the socket, so that the bounded queue is where they wait. */
+  /** Sends only while the backlog is empty, so that messages wait in the bounded outbox. */
   #flush(): void {
     while (this.#phase === "connected" && this.#backlog.isEmpty) {
       const packet = this.#outbox.next();
@@ -255,7 +248,7 @@ export class ClientSession {
   #open(): void {
     this.#phase = "opening";
     this.#port.open();
-    // A brief client does not wait for as long as TCP would try.
+    // A brief client times out before TCP would.
     if (this.#settings.isBrief === true)
       this.#port.startTimer(CLIENT_TIMERS.response, this.#settings.responseTimeoutUs);
   }

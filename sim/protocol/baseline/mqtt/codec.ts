@@ -1,6 +1,6 @@
 /**
- * Packets ⇄ bytes with `mqtt-packet`, one whole packet at a time; only a PUBLISH is written without it. The library lets
- * some short packets through with fields missing, so what it reads is checked.
+ * MQTT packet codec and stream decoder, based on `mqtt-packet` except for writing PUBLISH. The library accepts some truncated packets, so
+ * its output is validated.
  */
 import { generate, type Packet, parser } from "mqtt-packet";
 import {
@@ -21,8 +21,8 @@ const MESSAGE_ID_MAX = 65_535;
 const TWO_BYTES = 2;
 
 /**
- * The bytes of a packet as they travel.
- * @throws MqttError `too-long` beyond {@link PACKET_LIMIT}, `malformed` where a field cannot be written
+ * Encodes a packet.
+ * @throws MqttError `too-long` beyond {@link PACKET_LIMIT}, `malformed` if a field cannot be written
  */
 export function encodePacket(packet: MqttPacket): Uint8Array {
   let bytes: Uint8Array;
@@ -55,8 +55,8 @@ export function decodePacket(bytes: Uint8Array): MqttPacket {
 }
 
 /**
- * What the library makes of a packet. Each gets a parser of its own: one keeps half packets, and the version of the last CONNECT.
- * @throws whatever it throws; MqttError `malformed` where the packet is shorter than it says
+ * Uses a new parser each time, since a parser retains partial packets and the last CONNECT's version.
+ * @throws the library's errors; MqttError `malformed` if truncated
  */
 function parsePacket(bytes: Buffer): Packet {
   const found: Packet[] = [];
@@ -164,13 +164,13 @@ function exactly(packet: Packet, length: number): void {
 
 function messageIdOf(packet: Packet): number {
   const id = packet.messageId;
-  // The library reads −1 where the bytes end, and past the packet's end where they go on.
+  // The library returns −1 at the end of the buffer, and otherwise reads past the packet's end.
   if (id === undefined || !(id >= 1 && id <= MESSAGE_ID_MAX) || (packet.length ?? 0) < TWO_BYTES)
     throw new MqttError("malformed", `A ${packet.cmd} packet has no valid packet identifier.`);
   return id;
 }
 
-/** The message that a PUBLISH is, or the will in a CONNECT. */
+/** Extracts a PUBLISH's message or a CONNECT's will. */
 function messageOf(
   { cmd }: Packet,
   found: { readonly topic: string; readonly payload: string | Buffer; readonly qos?: Qos; readonly retain?: boolean },

@@ -1,4 +1,4 @@
-/** Cuts a byte stream into MQTT packets, whatever the sizes in which its bytes arrive. */
+/** Stream decoder: splits a byte stream into packets, however it is chunked. */
 import { joinedBytes } from "../../../base/bytes.ts";
 import { decodePacket } from "./codec.ts";
 import { MqttError, type MqttPacket, PACKET_LIMIT } from "./packet.ts";
@@ -8,7 +8,7 @@ const EMPTY = new Uint8Array(0);
 /** The remaining length is a variable byte integer of at most four bytes (clause 2.2.3). */
 const LENGTH_BYTES_MAX = 4;
 
-/** What a chunk of bytes gave. After a failure the stream is dead: every later chunk gives the same failure. */
+/** After a failure, every later chunk returns the same failure. */
 export interface Decoded {
   readonly packets: readonly MqttPacket[];
   readonly failure: MqttError | undefined;
@@ -19,19 +19,19 @@ export class PacketDecoder {
   #pending: Uint8Array = EMPTY;
   #failure: MqttError | undefined;
 
-  /** The bytes of the unfinished packet: all the state of a healthy decoder. */
+  /** The incomplete packet: the whole state of a decoder that has not failed. */
   get pending(): Uint8Array {
     return this.#pending;
   }
 
-  /** A decoder that has seen the beginning of a packet. */
+  /** Restores a decoder with an incomplete packet. */
   static resume(pending: Uint8Array): PacketDecoder {
     const decoder = new PacketDecoder();
     decoder.#pending = pending;
     return decoder;
   }
 
-  /** Takes bytes as they arrived; never throws. */
+  /** Decodes the next chunk; never throws. */
   push(chunk: Uint8Array): Decoded {
     const known = packetKnown(chunk);
     if (known !== undefined && this.#pending.length === 0 && this.#failure === undefined)

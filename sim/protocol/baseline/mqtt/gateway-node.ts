@@ -1,4 +1,4 @@
-/** The gateway: it runs the broker and hands what it receives to the application. */
+/** The MQTT gateway node: runs the broker and delivers received readings to the application. */
 
 import type { Host, PlainData, StreamId } from "../../../host.ts";
 import { type PayloadOutlet, ReportingNode } from "../sample-reporter.ts";
@@ -10,7 +10,7 @@ import type { StatusMessages } from "./status.ts";
 
 export interface GatewayNodeSettings extends ReporterSettings {
   readonly broker: BrokerSettings;
-  /** What clients leave as their last will; left out: they leave none. */
+  /** Clients' birth and last-will messages, if any. */
   readonly status?: StatusMessages;
 }
 
@@ -26,7 +26,7 @@ const BROKER_TIMER = 0;
 export class MqttGatewayNode extends ReportingNode {
   readonly #broker: Broker;
   readonly #reader: Reader;
-  /** A gateway with a sensor of its own tells its subscribers without using the air for the first hop. */
+  /** The gateway's own sensor publishes directly to the broker. */
   protected readonly outlet: PayloadOutlet;
 
   constructor(host: Host, settings: GatewayNodeSettings, state?: PlainData) {
@@ -51,7 +51,7 @@ export class MqttGatewayNode extends ReportingNode {
     this.#broker = new Broker(settings.broker, port, saved?.broker);
   }
 
-  /** Clients that are connected now. */
+  /** Number of connected clients. */
   get clients(): number {
     return this.#broker.clients;
   }

@@ -1,4 +1,4 @@
-/** Texts by priority: a node publishes what its own priority calls urgent, as syslog's filters do. */
+/** `only: urgent` publishes only texts of urgent priority, like a syslog filter. */
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { lifeSignsOf } from "./sign-of-life.ts";
 
@@ -7,8 +7,8 @@ type Only = "urgent" | undefined;
 type Values = Parameters<typeof lifeSignsOf>[0] & { readonly only: Only };
 
 /**
- * Which samples are published; `undefined`: any.
- * @throws ProtocolSettingError where texts have no priority, or the last one would be repeated as a sign of life
+ * The sample filter for `only`, or `undefined`.
+ * @throws ProtocolSettingError if texts have no priority, or heartbeats would repeat the last one
  */
 export function wantedBy(values: Values, context: ProtocolContext): ((value: number) => boolean) | undefined {
   if (values.only === undefined) return undefined;

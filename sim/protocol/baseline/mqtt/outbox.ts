@@ -1,6 +1,6 @@
 /**
- * Messages on their way out of a client or, at the broker, towards one subscriber: a bounded queue, and for QoS 1 and 2 the
- * messages that were sent and not yet acknowledged (MQTT 3.1.1 clauses 4.3 and 4.4).
+ * Outgoing MQTT messages of a client, or of the broker for one subscriber: a bounded queue plus the unacknowledged QoS 1 and 2 messages
+ * (MQTT 3.1.1 clauses 4.3 and 4.4).
  */
 import type { PlainData } from "../../../host.ts";
 import type { AcknowledgingPacket, Message, PublishPacket } from "./packet.ts";
@@ -10,15 +10,14 @@ const MESSAGE_ID_MAX = 65_535;
 interface Unacknowledged {
   readonly message: Message;
   readonly messageId: number;
-  /** Sent on the connection that is open now. */
+  /** Sent on the current connection. */
   readonly sentNow: boolean;
-  /** Of QoS 2: the peer has it (PUBREC), and only the release of its identifier is left. */
+  /** QoS 2: PUBREC has arrived, so only PUBREL remains. */
   readonly isReceived?: true;
 }
 
-/** Bounds of an outbox. */
 export interface OutboxLimits {
-  /** Messages held at most, sent and unacknowledged ones included. */
+  /** Capacity, including unacknowledged messages. */
   readonly queueMessages: number;
   /** QoS 1 and 2 messages that may be unacknowledged at once. */
   readonly inflightMessages: number;
@@ -45,24 +44,23 @@ export class Outbox {
     this.#lastMessageId = saved.lastMessageId;
   }
 
-  /** Messages held. */
   get size(): number {
     return this.#waiting.length + this.#unacknowledged.length;
   }
 
-  /** Whether an acknowledgement is to come on the connection that is open now. */
+  /** Whether an acknowledgement is expected on the current connection. */
   get isUnanswered(): boolean {
     return this.#unacknowledged.some((entry) => entry.sentNow);
   }
 
-  /** Takes a message, or returns false where the queue is full: the newest is refused, as client libraries do. */
+  /** Queues a message. Returns false if full: the newest is refused, as in client libraries. */
   offer(message: Message): boolean {
     if (this.size >= this.#limits.queueMessages) return false;
     this.#waiting.push(message);
     return true;
   }
 
-  /** Takes a message ahead of all others and beyond the limit, unless one on its topic is held: that says the same. */
+  /** Queues a message first, ignoring the limit, unless one on the same topic is already held. */
   offerFirst(message: Message): void {
     const held = [...this.#waiting, ...this.#unacknowledged.map((entry) => entry.message)];
     if (!held.some(({ topic }) => topic === message.topic)) this.#waiting.unshift(message);
@@ -87,10 +85,7 @@ export class Outbox {
     return publish(message, messageId, false);
   }
 
-  /**
-   * The peer has taken responsibility for a message: by PUBACK, or after {@link received} by PUBCOMP. False where none such was
-   * outstanding.
-   */
+  /** Handles PUBACK or PUBCOMP. Returns false for an unknown ID. */
   acknowledge(messageId: number): boolean {
     const at = this.#sent(messageId);
     if (at < 0) return false;
@@ -98,13 +93,13 @@ export class Outbox {
     return true;
   }
 
-  /** The peer has a message of QoS 2: it is not sent again, even on another connection. */
+  /** After PUBREC the message is never resent, even on a new connection. */
   received(messageId: number): void {
     const at = this.#sent(messageId);
     if (at >= 0) this.#unacknowledged[at] = { ...this.#unacknowledged[at], isReceived: true };
   }
 
-  /** The connection is gone: whatever is not acknowledged has to be sent again on the next one. */
+  /** Marks all unacknowledged messages for resending on the next connection. */
   connectionLost(): void {
     this.#unacknowledged = this.#unacknowledged.map((entry) => ({ ...entry, sentNow: false }));
   }

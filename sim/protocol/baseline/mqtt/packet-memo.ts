@@ -1,7 +1,4 @@
-/**
- * The packet that bytes were written from, remembered with them: they never change, so that a peer whom they reach as they are need not
- * take them apart.
- */
+/** Caches a packet on its immutable encoded bytes, so that a peer that receives the same array skips decoding. */
 import { encodePacket } from "./codec.ts";
 import type { MqttPacket } from "./packet.ts";
 import { isTopicName } from "./topic.ts";
@@ -10,19 +7,19 @@ const PACKET = Symbol("packet");
 
 type Remembering = Uint8Array & { [PACKET]?: MqttPacket };
 
-/** The bytes of a packet as they travel, see {@link encodePacket}. They remember a message, which must not change any more. */
+/** Like {@link encodePacket}, but caches a PUBLISH on the result. The packet must not be modified afterwards. */
 export function bytesOf(packet: MqttPacket): Uint8Array {
   const bytes: Remembering = encodePacket(packet);
   if (packet.cmd === "publish" && isReadAsWritten(packet.topic)) bytes[PACKET] = packet;
   return bytes;
 }
 
-/** What these bytes were written from; `undefined` where that was not remembered. */
+/** The packet cached on these bytes, if any. */
 export function packetKnown(bytes: Uint8Array): MqttPacket | undefined {
   return (bytes as Remembering)[PACKET];
 }
 
-/** Receivers refuse wildcards, and UTF-8 has no halves of characters. */
+/** Receivers reject wildcards, and UTF-8 cannot encode lone surrogates. */
 function isReadAsWritten(topic: string): boolean {
   return isTopicName(topic) && topic.isWellFormed();
 }

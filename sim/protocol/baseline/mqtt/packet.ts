@@ -1,18 +1,15 @@
-/**
- * The control packets of MQTT 3.1.1 (OASIS Standard "MQTT Version 3.1.1", 2014-10-29, clause 3). Names and passwords are not
- * part of this baseline: they are read over.
- */
+/** MQTT 3.1.1 control packets (OASIS Standard "MQTT Version 3.1.1", 2014-10-29, clause 3). User names and passwords are ignored. */
 import { FaultError } from "../../../base/errors.ts";
 
 /** Quality of service: 0 at most once, 1 at least once, 2 exactly once. */
 export type Qos = 0 | 1 | 2;
 
-/** A message as the application gave it. */
+/** An application message. */
 export interface Message {
   readonly topic: string;
   readonly payload: Uint8Array;
   readonly qos: Qos;
-  /** On its way to a broker: keep it for later subscribers. From a broker: it was kept (clause 3.3.1.3). */
+  /** The RETAIN flag (clause 3.3.1.3). */
   readonly retain?: true;
 }
 
@@ -42,13 +39,13 @@ export interface PublishPacket extends Message {
   readonly messageId: number;
 }
 
-/** An acknowledgement: PUBACK of QoS 1; PUBREC, PUBREL and PUBCOMP in turn of QoS 2; UNSUBACK. */
+/** PUBACK (QoS 1); PUBREC, PUBREL, PUBCOMP (QoS 2); UNSUBACK. */
 export interface AcknowledgingPacket {
   readonly cmd: "puback" | "pubrec" | "pubrel" | "pubcomp" | "unsuback";
   readonly messageId: number;
 }
 
-/** One topic filter and the highest quality of service asked for. */
+/** A topic filter and the maximum QoS requested. */
 export interface Subscription {
   readonly filter: string;
   readonly qos: number;
@@ -91,13 +88,12 @@ export type MqttPacket =
 /** The protocol level of MQTT 3.1.1 (clause 3.1.2.2). */
 export const PROTOCOL_LEVEL = 4;
 
-/** Longest packet that is sent or accepted, bytes, fixed header included: a bound on what a peer can make us hold. */
+/** Maximum packet size including the fixed header, bytes; bounds the memory that a peer can use. */
 export const PACKET_LIMIT = 65_536;
 
-/** Why bytes are not a packet of this baseline. */
 export type MqttErrorKind = "malformed" | "too-long" | "unsupported";
 
-/** Bytes that do not decode. The connection they came from has to be closed (clause 4.8). */
+/** A decoding error, after which the connection must be closed (clause 4.8). */
 export class MqttError extends FaultError<MqttErrorKind> {
   override readonly name = "MqttError";
 }

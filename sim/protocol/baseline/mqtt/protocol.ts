@@ -1,4 +1,4 @@
-/** MQTT as a protocol: settings in, a factory of nodes out. */
+/** Builds the MQTT protocol, a factory of client and gateway nodes, from its settings. */
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { type ProtocolContext, ProtocolSettingError } from "../../mesh/protocol-model.ts";
 import { paceOf } from "../../mesh/report-pace.ts";
@@ -16,13 +16,14 @@ import { isBrief, lifeSignsOf } from "./sign-of-life.ts";
 import { StatusMessages } from "./status.ts";
 import { TopicTemplate } from "./topic-template.ts";
 
-/** Messages that the broker holds for one subscriber: default of max_queued_messages in mosquitto.conf(5), version 2. */
+/** Broker queue per subscriber: default of max_queued_messages in mosquitto.conf(5), version 2. */
 const BROKER_QUEUE_MESSAGES = 1000;
 
 /**
+ * Validates the settings and builds the protocol.
  * @param delta deadband in sensor units, or `undefined` to publish every sample
- * @param isWanted which samples are published at all; left out: any
- * @throws ProtocolSettingError where a topic has no `{node}`, or it is open who listens
+ * @param isWanted optional sample filter
+ * @throws ProtocolSettingError if a topic lacks `{node}` or the subscribers are unknown
  */
 export function mqttProtocol(
   values: MqttValues,
@@ -71,11 +72,11 @@ export function mqttProtocol(
     ...brief,
   };
   const filters = [topic.filter, ...(status === undefined ? [] : [status.filter])];
-  // Made once, since a field may have a hundred thousand nodes.
+  // Shared by all nodes, of which there may be 100,000.
   const gateway = { ...reporter, broker, ...(status && { status }) };
   const speaker = { ...reporter, port, session: { ...session, subscriptions: [] } };
   const subscriptions = filters.map((filter) => ({ filter, qos }));
-  // Who subscribes has to stay connected.
+  // Subscribers must stay connected.
   const member = { ...reporter, port, session: { ...session, isBrief: undefined, subscriptions } };
   const make = (host: Host, state?: PlainData): ProtocolNode => {
     if (host.isGateway) return new MqttGatewayNode(host, gateway, state);
@@ -89,7 +90,7 @@ export function mqttProtocol(
   };
 }
 
-/** @throws ProtocolSettingError where nodes would have to keep what they lose as they sleep */
+/** @throws ProtocolSettingError if deep-sleeping nodes would need a persistent connection */
 function checkConnection({ connection }: MqttValues, { forgetsConnections, audience }: ProtocolContext): void {
   if (forgetsConnections !== true || (connection !== "kept" && audience === "sink")) return;
   throw new ProtocolSettingError(
@@ -101,7 +102,7 @@ function checkConnection({ connection }: MqttValues, { forgetsConnections, audie
   );
 }
 
-/** @throws ProtocolSettingError where readings and status could not be told apart */
+/** @throws ProtocolSettingError if the will topic is invalid or equals the readings' topic */
 function statusOf(
   { will }: MqttValues,
   readings: TopicTemplate,

@@ -1,4 +1,4 @@
-/** PUBLISH packets, of which nodes send thousands: written here, where the library builds each from a dozen chunks. */
+/** Fast PUBLISH encoder: nodes send thousands, and the library builds each from a dozen chunks. */
 import { arenaBytes } from "../../../base/arena.ts";
 import { utf8Bytes } from "../../../base/utf8.ts";
 import { MqttError, type PublishPacket } from "./packet.ts";
@@ -9,8 +9,8 @@ const RETAIN = 0x01;
 const TWO_BYTES_MAX = 65_535;
 
 /**
- * The bytes of a PUBLISH (clause 3.3).
- * @throws MqttError `malformed` where the topic or the packet identifier does not fit its field
+ * Encodes a PUBLISH (clause 3.3).
+ * @throws MqttError `malformed` if the topic or packet identifier does not fit
  */
 export function writePublish({ topic, payload, qos, retain, dup, messageId }: PublishPacket): Uint8Array {
   const name = utf8Bytes(topic);
@@ -32,7 +32,7 @@ export function writePublish({ topic, payload, qos, retain, dup, messageId }: Pu
   return bytes;
 }
 
-/** Of the field that tells the remaining length (clause 2.2.3): seven bits a byte. */
+/** Size of the Remaining Length field (clause 2.2.3): seven bits per byte. */
 function lengthBytes(length: number): number {
   return length < 1 << 7 ? 1 : length < 1 << 14 ? 2 : length < 1 << 21 ? 3 : 4;
 }

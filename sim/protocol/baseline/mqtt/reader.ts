@@ -1,11 +1,11 @@
-/** Receives messages: decodes them, recognises repetitions, and hands them on. */
+/** Decodes received MQTT messages, drops duplicates and delivers the readings. */
 import type { Host, PlainData } from "../../../host.ts";
 import { isNews } from "../news.ts";
 import { decodeReadings, type PayloadFormat, type Reading } from "../payload.ts";
 import { stampFor } from "../stamp-for.ts";
 import type { TopicTemplate } from "./topic-template.ts";
 
-/** (An object, in which a new time takes the old one's place: as a value of the map each would be allocated.) */
+/** Updated in place: a number stored directly in the map would allocate on each update. */
 interface Newest {
   timestampMs: number;
 }
@@ -14,7 +14,7 @@ export class Reader {
   readonly #host: Host;
   readonly #topic: TopicTemplate;
   readonly #format: PayloadFormat;
-  /** Of every origin, its newest message. An origin's times only grow and TCP keeps their order. */
+  /** By origin. Its timestamps only increase, and TCP preserves their order. */
   readonly #newest: Map<string, Newest>;
 
   constructor(host: Host, topic: TopicTemplate, format: PayloadFormat, state?: PlainData) {
@@ -25,7 +25,7 @@ export class Reader {
     this.#newest = new Map(saved.map(([origin, timestampMs]) => [origin, { timestampMs }]));
   }
 
-  /** A message came. What QoS 1 brings twice is noted once as a duplicate; a node does not tell itself what it said. */
+  /** Counts QoS 1 redeliveries as duplicates, and ignores the node's own readings. */
   receive(topic: string, payload: Uint8Array): void {
     const readings = decodeReadings(payload, this.#format, this.#topic.senderOf(topic), (origin, value) =>
       stampFor(this.#host, origin, value, this.#newest.get(origin)?.timestampMs ?? 0),

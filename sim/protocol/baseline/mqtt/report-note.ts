@@ -1,4 +1,4 @@
-/** How long a usual report is, of what, and in how many frames it travels: often a few bytes decide about half the traffic. */
+/** Size and frame count of a typical report; a few bytes often decide half the traffic. */
 import type { ProtocolContext } from "../../mesh/protocol-model.ts";
 import { encodeReadings } from "../payload.ts";
 import { usualReading, writtenAs } from "../written-as.ts";
@@ -6,12 +6,12 @@ import { encodePacket } from "./codec.ts";
 import type { MqttValues } from "./settings.ts";
 import { TopicTemplate } from "./topic-template.ts";
 
-/** So many bytes are soon saved, or soon added: a name or a unit. */
+/** A size change that a name or unit could easily cause. */
 const NEAR_BYTES = 20;
 
 type ReportValues = Pick<MqttValues, "topic" | "payload" | "decimals" | "unit" | "qos">;
 
-/** A sentence or two about the PUBLISH that carries one reading. */
+/** Describes the PUBLISH that carries one reading. */
 export function reportNote(values: ReportValues, context: ProtocolContext): string {
   const { topic, payload, header } = partsOf(values, context);
   const bytes = topic + payload + header;
@@ -33,7 +33,7 @@ function partsOf(values: ReportValues, context: ProtocolContext) {
   return { topic: topicBytes, payload: payload.length, header: packet.length - topicBytes - payload.length };
 }
 
-/** What a few bytes less would save, or else what a few more would cost. */
+/** Describes the frames that a few bytes less would save, or a few more would cost. */
 function nearby(bytes: number, carriage: NonNullable<ProtocolContext["streamCarriage"]>): string {
   const { frames } = carriage(bytes);
   const steps = Array.from({ length: Math.min(NEAR_BYTES, bytes - 1) }, (_, i) => i + 1);

@@ -1,4 +1,4 @@
-/** A node's payloads as messages, each with its topic and quality of service. */
+/** Settings for wrapping a node's payloads in MQTT messages. */
 import type { SampleReporterSettings } from "../sample-reporter.ts";
 import type { Message, Qos } from "./packet.ts";
 import type { TopicTemplate } from "./topic-template.ts";
@@ -6,11 +6,11 @@ import type { TopicTemplate } from "./topic-template.ts";
 export interface ReporterSettings extends SampleReporterSettings {
   readonly qos: Qos;
   readonly topic: TopicTemplate;
-  /** The broker is to keep each node's last message for later subscribers. */
+  /** Sets the RETAIN flag. */
   readonly retain?: true;
 }
 
-/** The message in which the node of this name publishes a payload. */
+/** Builds the message in which a node publishes a payload. */
 export function reportOf({ qos, topic, retain }: ReporterSettings, origin: string, payload: Uint8Array): Message {
   return { topic: topic.topicOf(origin), qos, payload, ...(retain && { retain }) };
 }

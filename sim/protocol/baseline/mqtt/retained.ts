@@ -1,9 +1,9 @@
-/** Messages that a broker keeps for later subscribers: the last one of each topic (MQTT 3.1.1 clause 3.3.1.3). */
+/** Retained messages: the last one of each topic (clause 3.3.1.3). */
 import type { PlainData } from "../../../host.ts";
 import type { Message } from "./packet.ts";
 import { topicMatches } from "./topic.ts";
 
-/** Own choice, some 100 bytes for each of half a million topics: a bound on what peers can make a broker hold. */
+/** Our choice: about 100 bytes for each of half a million topics. */
 const BYTES_MAX = 64 * 1024 * 1024;
 
 export class RetainedMessages {
@@ -14,7 +14,7 @@ export class RetainedMessages {
     for (const message of (state as unknown as readonly Message[] | undefined) ?? []) this.keep(message);
   }
 
-  /** Takes the place of the topic's earlier message; an empty one only removes that. False where there is no room. */
+  /** Replaces the topic's message; an empty payload deletes it. Returns false if there is no room. */
   keep(message: Message): boolean {
     const before = this.#byTopic.get(message.topic);
     if (before !== undefined) this.#bytes -= bytesOf(before);
@@ -22,12 +22,12 @@ export class RetainedMessages {
     if (message.payload.length === 0) return true;
     if (this.#bytes + bytesOf(message) > BYTES_MAX) return false;
     this.#bytes += bytesOf(message);
-    // A copy: the payload may be a small part of a buffer that it would keep in memory.
+    // Copy, since the payload may be a view that keeps a large buffer alive.
     this.#byTopic.set(message.topic, { ...message, payload: message.payload.slice() });
     return true;
   }
 
-  /** What a new subscriber to a well-formed filter gets, the topic changed longest ago first. */
+  /** Messages matching a well-formed filter, least recently updated first. */
   matching(filter: string): readonly Message[] {
     return [...this.#byTopic.values()].filter(({ topic }) => topicMatches(filter, topic));
   }

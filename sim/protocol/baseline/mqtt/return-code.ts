@@ -1,4 +1,4 @@
-/** Whether a broker takes a client: the return codes of CONNACK (MQTT 3.1.1 clause 3.2.2.3). */
+/** CONNACK return codes (clause 3.2.2.3). */
 import { type ConnectPacket, PROTOCOL_LEVEL } from "./packet.ts";
 
 export const ACCEPTED = 0;

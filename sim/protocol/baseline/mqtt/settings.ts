@@ -1,4 +1,4 @@
-/** The settings of the MQTT baseline, as data. */
+/** Scenario settings of the MQTT baseline. */
 import { describe, setting, type Values } from "../../../base/parameters.ts";
 
 /** Settings that every MQTT variant has. */
@@ -143,7 +143,7 @@ export const MQTT_PARAMETERS = describe({
   },
 });
 
-/** Which texts are published at all. */
+/** Filters texts by priority. */
 export const ONLY_PARAMETER = setting({
   type: "choice",
   options: ["urgent"],
@@ -151,7 +151,7 @@ export const ONLY_PARAMETER = setting({
   doc: "Of texts with a priority, urgent publishes those alone whose priority counts (sensor.eventValues). Left out: every sample is published.",
 });
 
-/** What the sample must differ by from the last one published. */
+/** The deadband. */
 export const DELTA_PARAMETER = setting({
   type: "quantity",
   dimension: "sensor",

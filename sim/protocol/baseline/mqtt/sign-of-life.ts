@@ -1,35 +1,32 @@
-/** How clients of a broker show that they live. */
+/** Keep-alive and heartbeat intervals of MQTT and MQTT-SN clients. */
 import type { ProtocolContext, SignOfLife } from "../../mesh/protocol-model.ts";
 import { silenceUsOf } from "../../mesh/report-pace.ts";
 
-/** What a keep-alive can be: two bytes of seconds, MQTT 3.1.1 clause 3.1.2.10 and MQTT-SN 1.2 §5.4.4. */
+/** The keep-alive is 16 bits of seconds: MQTT 3.1.1 clause 3.1.2.10, MQTT-SN 1.2 §5.4.4. */
 const KEEP_ALIVE_MAX_US = 65_535_000_000;
-/** A ping waits for a reading that is due: it is then not needed. */
+/** Delays the ping, so that a heartbeat reading makes it unnecessary. */
 const READING_FIRST_US = 1_000_000;
 
-/** Whether a client connects for each message. One that subscribes has to stay connected. */
+/** Whether a client connects for each message. Subscribers must stay connected. */
 export function isBrief(connection: "kept" | "brief" | undefined, context: ProtocolContext): boolean {
   return connection === undefined ? context.forgetsConnections === true : connection === "brief";
 }
 
 export interface LifeSigns {
-  /** After this silence a client pings the broker, which alone hears it, µs; 0: never. */
+  /** Idle time before a ping, which only the broker sees, µs; 0 for never. */
   readonly keepAliveUs: number;
-  /** After this silence it publishes its last reading again, µs; `undefined`: never. */
+  /** Idle time before republishing the last reading, µs; `undefined` for never. */
   readonly silenceUs: number | undefined;
 }
 
 interface SpokenFor {
   readonly keepAlive: number | undefined;
   readonly will?: string;
-  /** Of clients that could connect for each message. */
+  /** Set for clients that can connect per message. */
   readonly connection?: "kept" | "brief" | undefined;
 }
 
-/**
- * By its own keep-alive, else by the silence that the scenario allows. Where others than the broker listen, and it does not tell
- * them of lost nodes, a reading has to be the sign.
- */
+/** Uses the configured keep-alive, or else `reporting.silence`. Without a will, remote subscribers need a repeated reading as heartbeat. */
 export function lifeSignsOf({ keepAlive, will = "off", connection }: SpokenFor, context: ProtocolContext): LifeSigns {
   if (isBrief(connection, context)) return { keepAliveUs: 0, silenceUs: silenceUsOf(context) };
   if (keepAlive !== undefined) return { keepAliveUs: keepAlive, silenceUs: undefined };
@@ -40,7 +37,7 @@ export function lifeSignsOf({ keepAlive, will = "off", connection }: SpokenFor, 
   return { keepAliveUs, silenceUs: isBrokerEnough ? undefined : silenceUs };
 }
 
-/** What they promise. */
+/** The heartbeat guarantees of a plan. */
 export function signsOf({ keepAliveUs, silenceUs }: LifeSigns): SignOfLife[] {
   return [
     ...(silenceUs === undefined ? [] : [{ everyUs: silenceUs, carriedBy: "messages" } as const]),

@@ -1,6 +1,6 @@
 /**
- * Who is connected, as brokers tell it: each client leaves a last will, and says when it is back ("birth and last will"). Texts
- * are those that Home Assistant's MQTT integration takes without further settings.
+ * Birth and last-will messages, which signal whether a client is connected. The payloads are the defaults of Home Assistant's MQTT
+ * integration.
  */
 import type { Host } from "../../../host.ts";
 import type { Message } from "./packet.ts";
@@ -20,22 +20,22 @@ export class StatusMessages {
     this.#common = common;
   }
 
-  /** The filter that takes in every node's status. */
+  /** The filter that matches every node's status topic. */
   get filter(): string {
     return this.#topic.filter;
   }
 
-  /** What a client publishes as soon as it is connected. */
+  /** Published by a client on connecting. */
   birthOf(node: string): Message {
     return this.#messageOf(node, ONLINE);
   }
 
-  /** What the broker publishes when it has lost the client. */
+  /** Published by the broker when the client is lost. */
   willOf(node: string): Message {
     return this.#messageOf(node, OFFLINE);
   }
 
-  /** Tells the host where a message is a node's status; false where it is none. A node needs no news of its own status. */
+  /** Passes another node's status to the host. Returns false if the message is not a status. */
   isTold(host: Host, topic: string, payload: Uint8Array): boolean {
     const node = this.#topic.senderOf(topic);
     if (node === undefined) return false;

@@ -1,4 +1,4 @@
-/** The topic on which a node publishes, with `{node}` for its name. */
+/** A topic template, with `{node}` for the publisher's name. */
 import { isTopicName } from "./topic.ts";
 
 const PLACEHOLDER = "{node}";
@@ -12,7 +12,7 @@ export class TopicTemplate {
     this.#after = after;
   }
 
-  /** Reads a template, or says in a sentence why it is none. */
+  /** Parses a template; returns an error message if it is invalid. */
   static parse(text: string): TopicTemplate | string {
     const levels = text.split("/");
     const at = levels.indexOf(PLACEHOLDER);
@@ -23,17 +23,16 @@ export class TopicTemplate {
     return new TopicTemplate(text.slice(0, start), text.slice(start + PLACEHOLDER.length));
   }
 
-  /** The topic of one node. */
   topicOf(node: string): string {
     return this.#before + node + this.#after;
   }
 
-  /** The filter that takes in every node's topic. */
+  /** The filter that matches every node's topic. */
   get filter(): string {
     return `${this.#before}+${this.#after}`;
   }
 
-  /** Whose topic this is, or `undefined` for another topic. */
+  /** The node name in a topic; `undefined` if the topic does not match. */
   senderOf(topic: string): string | undefined {
     const fits =
       topic.startsWith(this.#before) &&

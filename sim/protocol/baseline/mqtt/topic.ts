@@ -1,4 +1,4 @@
-/** Topic names and topic filters (MQTT 3.1.1 clause 4.7). */
+/** MQTT topic names, filters (MQTT 3.1.1 clause 4.7) and per-node topic templates. */
 
 /** Whether `filter` is well formed: `+` fills a level, `#` fills the last one. */
 export function isTopicFilter(filter: string): boolean {

@@ -1,20 +1,18 @@
 /**
- * Derivative-based prediction: a node sends a line through its last samples, and stays silent while samples keep to it.
- *
- * After U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015. The slope is that between the means of
- * the first and the last few samples of a window. Ours: the line begins at the newest sample, so that receivers learn of a jump at
- * once; and where samples have just left the old line for good, the slope waits until the window has seen enough of the new one.
+ * After U. Raza, A. Camerra, A. L. Murphy, T. Palpanas, G. P. Picco, IEEE TKDE 27(8), 2015. The slope is taken between the means of a
+ * window's first and last few samples. Our changes: the line starts at the newest sample, so that jumps are reported at once, and the slope
+ * is 0 until the window covers enough of the new trend.
  */
 import { decimalOf } from "../../../base/digits.ts";
 import type { PlainData, SampleBlock } from "../../../host.ts";
 import type { Report, ScalarRule } from "../scalar-rule.ts";
 
 export interface LineSettings {
-  /** How far a sample may be off the line, in sensor units. */
+  /** Allowed deviation from the line, in sensor units. */
   readonly tolerance: number;
-  /** Samples in a row that must be off before a new line is sent. */
+  /** Consecutive deviations before a new line is sent. */
   readonly patience: number;
-  /** Samples that a slope is taken from, and how many of them at each end are averaged. */
+  /** Window length for the slope, and samples averaged at each end. */
   readonly window: number;
   readonly edge: number;
 }
@@ -27,9 +25,9 @@ type LineState = {
 
 export class LineRule implements ScalarRule {
   readonly #settings: LineSettings;
-  /** Of the last samples, the newest last. */
+  /** Recent samples, newest last. */
   readonly #recent: number[];
-  /** What receivers believe now: the line, moved on with every sample. */
+  /** The receivers' current estimate, advanced with every sample. */
   #line: Report | undefined;
   #off: number;
 
@@ -41,7 +39,7 @@ export class LineRule implements ScalarRule {
     this.#off = saved?.off ?? 0;
   }
 
-  /** Every sample moves the line and the window on. */
+  /** No lookahead: every sample advances the line and the window. */
   scan(_block: SampleBlock, from: number): number {
     return from;
   }
@@ -70,7 +68,7 @@ export class LineRule implements ScalarRule {
     return { recent: [...this.#recent], line: this.#line ?? null, off: this.#off } satisfies LineState;
   }
 
-  /** Per sample. 0 where the window is not full, or its line misses the newest sample: that tells of a jump, not of a trend. */
+  /** Slope per sample. 0 if the window is not full, or its line misses the newest sample (a jump, not a trend). */
   #slope(newest: number): number {
     const { window, edge, tolerance } = this.#settings;
     if (this.#recent.length < window) return 0;

@@ -1,4 +1,7 @@
-/** Prediction as a scenario names it: readings are sent as lines. */
+/**
+ * The `prediction` baseline (derivative-based prediction): a node sends a linear model of its samples, and suppresses reports while they
+ * fit it.
+ */
 
 import { describe } from "../../../base/parameters.ts";
 import { FORWARDING_FACTS } from "../../mesh/facts.ts";
@@ -9,7 +12,7 @@ import { unitOf } from "../report-rule.ts";
 import { scalarNotes, scalarParameters, scalarProtocol } from "../scalar-settings.ts";
 import { LineRule } from "./line-rule.ts";
 
-/** The line moves on and is compared (an addition, a subtraction, a magnitude, a comparison), and the sample is kept. */
+/** Addition, subtraction, absolute value and comparison, plus storing the sample. */
 const SAMPLE_WORK = { operations: 4, bytes: 16 };
 
 export const prediction = defineProtocol({

@@ -3,10 +3,10 @@ import { FaultError } from "../../../base/errors.ts";
 
 export type AlignmentFault =
   | "wrong-shape" // the two sets differ in size, or are empty
-  | "too-few-anchors" // fewer than the dimensions: the rest could lie anyhow
+  | "too-few-anchors" // fewer than the dimensions, so underdetermined
   | "not-finite" // an anchor is infinite or not a number
-  | "rank-deficient" // the anchors leave directions out
-  | "bad-plan"; // an exchange that cannot be: no anchors, or chunks that hold nothing
+  | "rank-deficient" // the anchors do not span the space
+  | "bad-plan"; // no anchors, or frames too short for any data
 
 /** The only error that alignment throws. */
 export class AlignmentError extends FaultError<AlignmentFault> {

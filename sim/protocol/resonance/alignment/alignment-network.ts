@@ -1,4 +1,4 @@
-/** State shared by all nodes of a network that aligns its spaces. */
+/** State shared by all nodes of a network with embedding-space alignment: anchors, cached solutions and true errors. */
 import { unless } from "../../../base/errors.ts";
 import { stored } from "../../../base/stored.ts";
 import type { Host } from "../../../host.ts";
@@ -13,14 +13,14 @@ import type { PointSet } from "./point-set.ts";
 import { type Alignment, HALF_PRECISION, residualOf } from "./procrustes.ts";
 import { solveOnce } from "./solve-once.ts";
 
-/** Fires when the node's encoder is replaced, for the record of its true error. */
+/** Fires when the node's encoder is replaced, to record the new true error. */
 export const REPLACED_TIMER = 15;
-/** The token of work that costs time and energy, and that nothing waits for. */
+/** Token for work that costs time and energy but needs no completion handler. */
 export const UNAWAITED_WORK = 0;
 
 /**
- * Anchors travel between neighbours as signed bytes, so many steps to a standard deviation. Own choice: they reach ±4σ, and their
- * rounding error of 0.009σ is no more than the default noise. It takes half the airtime of float16.
+ * Anchors travel between neighbours as int8, with this many steps per σ. Our choice: a range of ±4σ, a rounding error (0.009σ) within the
+ * default noise, and half the airtime of float16.
  */
 const ANCHOR_STEPS = 32;
 
@@ -43,12 +43,12 @@ export interface Solution {
 
 export interface AlignmentSettings {
   readonly plan: AnchorPlan;
-  /** Of one anchor by itself: how a probe travels. */
+  /** The plan of a single anchor, for probes. */
   readonly probePlan: AnchorPlan;
   readonly dialects: Dialects;
-  /** Residual above which two spaces do not fit. */
+  /** Residual above which an alignment is rejected. */
   readonly residualMax: number;
-  /** Time between two anchors by which a sensor shows its health, µs; undefined: it never does. */
+  /** Interval between a sensor's drift probes, µs; `undefined` for none. */
   readonly probeEveryUs: number | undefined;
   /** When the sensors' encoders are replaced, µs since the Unix epoch; undefined: never. */
   readonly replacedAtUs: number | undefined;
@@ -56,17 +56,17 @@ export interface AlignmentSettings {
   readonly errorMax: number;
   /** Of the vectors in events. */
   readonly packing: Packing;
-  /** Whether a sensor has a use for the states of others, and so pays for rotating them. */
+  /** Whether a sensor uses other nodes' states, and so pays for rotating them. */
   readonly reads: (node: string) => boolean;
 }
 
 export class AlignmentNetwork {
   readonly settings: AlignmentSettings;
-  /** Names the set of anchors that neighbours exchange, and how it is cut into chunks. */
+  /** Hash identifying the exchanged anchor set and its chunking. */
   readonly anchorSpace: number;
   #gatewayAnchors: PointSet | undefined;
   #commonAnchors: AnchorCollection | undefined;
-  /** By the anchors solved against, then by encoder. In simulated time each node pays for its own. */
+  /** Cache by target anchors, then by encoder. Each node is still charged the simulated work. */
   readonly #solutions = new WeakMap<object, Map<Dialect, Solution | undefined>>();
 
   constructor(settings: AlignmentSettings) {
@@ -76,13 +76,13 @@ export class AlignmentNetwork {
     this.anchorSpace = spaceHash32({ spaceId: "anchors", arch: `${dimensions}`, dataSig });
   }
 
-  /** The encoder of a node at this instant of its clock. */
+  /** A node's current embedding space. */
   dialectOf(host: Pick<Host, "name" | "isGateway" | "clockUs">): Dialect {
     const { dialects } = this.settings;
     return host.isGateway ? dialects.ofGateways() : dialects.ofSensor(host.name, this.generationOf(host));
   }
 
-  /** How often a sensor's encoder has been replaced by this instant of its clock. */
+  /** Number of times a sensor's encoder has been replaced so far. */
   generationOf(host: Pick<Host, "clockUs">): number {
     const { replacedAtUs } = this.settings;
     return replacedAtUs !== undefined && host.clockUs() >= replacedAtUs ? 1 : 0;
@@ -96,7 +96,7 @@ export class AlignmentNetwork {
     return this.#gatewayAnchors;
   }
 
-  /** The same as they travel to the nodes. */
+  /** The same, quantised for transmission. */
   get commonAnchors(): AnchorCollection {
     const { plan } = this.settings;
     this.#commonAnchors ??= new AnchorCollection(plan, {
@@ -106,14 +106,14 @@ export class AlignmentNetwork {
     return this.#commonAnchors;
   }
 
-  /** One object for all complete copies of the common anchors: it saves the simulator memory, and solving again. */
+  /** Shares one object among all complete copies of the common anchors, to save memory and repeated solving. */
   deduplicated(anchors: AnchorCollection): AnchorCollection {
     if (!anchors.isComplete) return anchors;
     const { bytes } = this.commonAnchors;
     return anchors.bytes.every((byte, i) => byte === bytes[i]) ? this.commonAnchors : anchors;
   }
 
-  /** What a sensor finds from the anchors that it received; `undefined` where the spaces do not fit. */
+  /** A sensor's solution from the anchors it received; `undefined` if the residual is too high. */
   solveAtNode(node: string, generation: number, received: AnchorCollection): Solution | undefined {
     return this.#solve(received, this.settings.dialects.ofSensor(node, generation), (own) => [
       own,
@@ -121,7 +121,7 @@ export class AlignmentNetwork {
     ]);
   }
 
-  /** What a gateway finds from a sensor's anchors. The sensor does not know it: it is for {@link noteError}. */
+  /** The gateway's solution for a sensor. Only for {@link noteError}: the sensor has no access to it. */
   solveAtGateway(node: string, generation: number): Solution | undefined {
     return this.#solve(this, this.settings.dialects.ofSensor(node, generation), (own) => [
       { ...own, values: fromHalves(toHalves(own.values)) },
@@ -129,7 +129,7 @@ export class AlignmentNetwork {
     ]);
   }
 
-  /** The residual of the first anchor as the node's present encoder sees it. */
+  /** The first anchor's residual under the node's current encoder. */
   probeResidual(host: Host, { alignment }: Solution, received: AnchorCollection): number {
     const { dimensions } = alignment;
     const point = (values: ArrayLike<number>): PointSet => ({ count: 1, dimensions, values });
@@ -137,7 +137,7 @@ export class AlignmentNetwork {
     return residualOf(alignment, point(this.dialectOf(host).anchor(0)), point(common));
   }
 
-  /** Records the true error of a sensor's rotation, and sets the timer for when it changes. The protocol never acts on it. */
+  /** Records the true error of a sensor's rotation, and arms the timer for its next change. For metrics only. */
   noteError(host: Host, solution: Solution | undefined): void {
     if (solution === undefined) return;
     const { dialects, errorMax, replacedAtUs } = this.settings;
@@ -161,7 +161,7 @@ export class AlignmentNetwork {
     return stored(known, dialect, fits ? { alignment, errors: new Map() } : undefined);
   }
 
-  /** What a node says of itself in a handshake. */
+  /** A node's handshake capabilities. */
   capabilitiesOf({ spaceId, spaceHash32 }: Dialect): Capabilities {
     return {
       protocols: [1],

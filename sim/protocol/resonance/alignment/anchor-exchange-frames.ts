@@ -1,7 +1,6 @@
 /**
- * The V-Frames by which neighbours pass on the common space's anchors. A chunk is a Think frame with one I8 slice, and its
- * sequence number is the chunk's. A request is an Ask frame with one I8 slice: a bitmap of the missing chunks, lowest bit
- * first, from the chunk that its sequence number names. The stream says whether chunks are broadcast or sent to one neighbour.
+ * V-Frames of the anchor exchange. A chunk is a Think frame with one I8 slice and the chunk index as sequence number. A request is an Ask
+ * frame with an I8 bitmap of missing chunks, LSB first, starting at the sequence number. The stream ID selects broadcast or unicast.
  */
 import { FrameMemo } from "../../mesh/frame-memo.ts";
 import { STREAM } from "../streams.ts";
@@ -12,7 +11,7 @@ import { DTYPE, MODALITY, TYPE } from "../vframe/layout.ts";
 import { ask, type Message, think } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 
-/** Chunks that one request can name. Own choice: its 75 bytes then fit one IEEE 802.15.4 frame. */
+/** Chunks per request. Our choice: its 75 bytes fit one IEEE 802.15.4 frame. */
 const REQUEST_CHUNKS = 256;
 
 export type AnchorMessage = { readonly isUnicast: boolean; readonly spaceHash32: number } & (
@@ -25,12 +24,15 @@ function encode(message: Message, sequence: number, isUnicast: boolean, spaceHas
   return encodeFrame({ ...message, streamId, frameSeq: BigInt(sequence), spaceHash32, modality: MODALITY.mixed });
 }
 
-/** One chunk of anchors. */
+/** Encodes one chunk of anchors. */
 export function chunkFrame(chunk: number, bytes: Uint8Array, isUnicast: boolean, spaceHash32: number): Uint8Array {
   return encode(think(byteSlice(bytes)), chunk, isUnicast, spaceHash32);
 }
 
-/** A request for chunks, as far as one bitmap reaches. @param chunks ascending, not empty */
+/**
+ * Encodes a request for the chunks that fit one bitmap.
+ * @param chunks ascending, not empty
+ */
 export function requestFrame(chunks: readonly number[], isUnicast: boolean, spaceHash32: number): Uint8Array {
   const [first] = chunks;
   const bits = chunks.map((chunk) => chunk - first).filter((bit) => bit < REQUEST_CHUNKS);
@@ -56,7 +58,7 @@ function decode(bytes: Uint8Array): AnchorMessage {
 
 const memo = new FrameMemo(decode, FrameError);
 
-/** The message in a frame of the anchor exchange; `undefined` where it is damaged. */
+/** Decodes an anchor exchange frame; `undefined` if malformed. */
 export function readAnchorMessage(bytes: Uint8Array): AnchorMessage | undefined {
   return memo.messageIn(bytes);
 }

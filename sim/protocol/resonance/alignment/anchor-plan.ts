@@ -1,18 +1,18 @@
-/** How a set of anchors is cut into frames: each in one datagram, so that what is lost is asked for again by number. */
+/** Splitting and reassembly of anchor sets. Each chunk is one datagram, so that lost ones can be requested by index. */
 import { gaps, type Range } from "../vstream/ranges.ts";
 import { AlignmentError } from "./alignment-error.ts";
 import type { PointSet } from "./point-set.ts";
 
-/** Header, one slice of one dimension, CRC: what a frame of anchors has beside its halves. */
+/** Frame overhead: header, one one-dimensional slice, CRC. */
 export const ANCHOR_FRAME_BYTES = 43;
 const HALF_BYTES = 2;
-/** Components of one set at most: 64 MiB of halves, far above 1000 × 4096. Own choice. */
+/** Our choice: 64 MiB of float16, far above 1000 × 4096. */
 const COMPONENTS_MAX = 33_554_432;
 
 export interface AnchorPlan {
   readonly count: number;
   readonly dimensions: number;
-  /** Components in a frame, those of whole anchors where one fits; the last frame has what is left. */
+  /** Components per frame: whole anchors if one fits. The last frame has the remainder. */
   readonly chunkComponents: number;
   readonly chunks: number;
   /** 2 for float16, 1 for signed bytes. */
@@ -20,6 +20,7 @@ export interface AnchorPlan {
 }
 
 /**
+ * Plans the chunks of a float16 anchor set.
  * @param frameBytes the longest frame
  * @throws AlignmentError `bad-plan`
  */
@@ -30,7 +31,7 @@ export function anchorPlan(count: number, dimensions: number, frameBytes: number
 }
 
 /**
- * The plan of a set that is stored as signed bytes. Its frames are full, since no anchor has to be encoded to send them.
+ * Plans the chunks of a stored int8 set. Frames are filled completely, since no anchor needs encoding first.
  * @throws AlignmentError `bad-plan`
  */
 export function storedAnchorPlan(count: number, dimensions: number, frameBytes: number): AnchorPlan {
@@ -55,13 +56,13 @@ function planned(
   return { count, dimensions, chunkComponents, chunks: Math.ceil(components / chunkComponents), componentBytes };
 }
 
-/** Anchors in equal parts, where there are some; else as much as a frame holds, across anchors. */
+/** Splits an anchor into equal parts if possible; otherwise fills frames across anchors. */
 function partOf(dimensions: number, most: number): number {
   const parts = Math.ceil(dimensions / most);
   return dimensions % parts === 0 ? dimensions / parts : most;
 }
 
-/** The components of a chunk, from `first` up to but not including `end`. */
+/** A chunk's components, [first, end). */
 export function chunkSpan(plan: AnchorPlan, chunk: number): { readonly first: number; readonly end: number } {
   const first = chunk * plan.chunkComponents;
   return { first, end: Math.min(plan.count * plan.dimensions, first + plan.chunkComponents) };
@@ -73,7 +74,7 @@ export function chunkBytes(plan: AnchorPlan, set: Uint8Array, chunk: number): Ui
   return set.subarray(first * plan.componentBytes, end * plan.componentBytes);
 }
 
-/** The anchors that a chunk has a part of, from `first` up to but not including `end`. */
+/** The anchors that a chunk overlaps, [first, end). */
 export function chunkRows(plan: AnchorPlan, chunk: number): { readonly first: number; readonly end: number } {
   const { first, end } = chunkSpan(plan, chunk);
   return { first: Math.floor(first / plan.dimensions), end: Math.ceil(end / plan.dimensions) };
@@ -84,17 +85,17 @@ export function planBytes({ count, dimensions, chunks, componentBytes }: AnchorP
   return chunks * ANCHOR_FRAME_BYTES + count * dimensions * componentBytes;
 }
 
-/** Chunks as plain data: the bytes, and for each chunk whether it is there. */
+/** The anchor bytes, and a received flag per chunk. */
 export type HeldAnchors = { readonly bytes: Uint8Array; readonly held: Uint8Array };
 
-/** Puts a set together, in whatever order and however often its chunks come. */
+/** Reassembles an anchor set from chunks in any order, ignoring duplicates. */
 export class AnchorCollection {
   readonly #plan: AnchorPlan;
   readonly #bytes: Uint8Array;
   readonly #held: Uint8Array;
   #missing: number;
 
-  /** @param state what {@link state} gave before, of the same plan */
+  /** @param state a saved {@link state} of the same plan */
   constructor(plan: AnchorPlan, state?: HeldAnchors) {
     this.#plan = plan;
     this.#bytes = state?.bytes.slice() ?? new Uint8Array(plan.count * plan.dimensions * plan.componentBytes);
@@ -133,7 +134,7 @@ export class AnchorCollection {
   }
 }
 
-/** A set of vectors from a function of the row. */
+/** Builds a point set from a function of the row index. */
 export function pointsFrom(count: number, dimensions: number, row: (row: number) => ArrayLike<number>): PointSet {
   const values = new Float64Array(count * dimensions);
   for (let i = 0; i < count; i++) values.set(row(i), i * dimensions);

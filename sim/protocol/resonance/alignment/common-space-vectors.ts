@@ -1,4 +1,4 @@
-/** The vectors of a node that has its own rotation into the common space: it rotates what it sends, and what it reads. */
+/** State codec of a node with its own rotation into the common space; rotates on send and on receive. */
 import type { Codeword } from "../../../base/encoder.ts";
 import type { Host } from "../../../host.ts";
 import type { ResonanceNetwork } from "../resonance-node.ts";
@@ -17,8 +17,8 @@ export class CommonSpaceVectors implements StateCodec {
   readonly #alignment: () => Alignment | undefined;
 
   /**
-   * @param resonance its `vectors` are those of the common space
-   * @param alignment the node's rotation, while it has one
+   * @param resonance its `vectors` codec is that of the common space
+   * @param alignment returns the node's rotation, if it has one
    */
   constructor(
     host: Host,

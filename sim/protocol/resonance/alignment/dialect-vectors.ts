@@ -1,4 +1,4 @@
-/** States as events carry them where each sensor has a space of its own: spoken in that, read by who has aligned it. */
+/** State codec for gateway alignment: sensors send vectors in their own spaces, and the gateway rotates them into its own. */
 import type { Codeword, Encoder } from "../../../base/encoder.ts";
 import type { Host } from "../../../host.ts";
 import type { SemanticEvent } from "../semantic-event.ts";
@@ -8,24 +8,24 @@ import type { AlignmentNetwork } from "./alignment-network.ts";
 import type { Dialect } from "./dialect.ts";
 import { type Alignment, aligned } from "./procrustes.ts";
 
-/** The key of an event's `meta` under which it tells its space, in hexadecimal digits. */
+/** The `meta` key for an event's space hash, in hexadecimal. */
 export const SPACE_KEY = "space";
 const HEX = 16;
 
-/** A space as events tell it. */
+/** Formats a space hash for an event's `meta`. */
 export function spaceWord(spaceHash32: number): string {
   return spaceHash32.toString(HEX);
 }
 
 export class DialectVectors implements StateCodec {
-  /** Relays cannot know the spaces of others; the gateway checks them against its sessions. */
+  /** Relays accept any space; the gateway checks it against its sessions. */
   readonly acceptsAnySpace = true;
   readonly #encoder: Encoder;
   readonly #packing: Packing;
   readonly #dialect: () => Dialect;
   readonly #alignmentFor: ((event: SemanticEvent) => Alignment | undefined) | undefined;
 
-  /** @param alignmentFor how the gateway reads an event; undefined at those who pass events on */
+  /** @param alignmentFor looks up an event's alignment; omitted on non-gateways */
   constructor(host: Host, network: AlignmentNetwork, alignmentFor?: (event: SemanticEvent) => Alignment | undefined) {
     this.#encoder = network.settings.dialects.settings.encoder;
     this.#packing = network.settings.packing;

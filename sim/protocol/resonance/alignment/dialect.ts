@@ -1,6 +1,6 @@
 /**
- * A node's own embedding space. Encoders that were trained apart mean the same things by vectors that lie elsewhere; here
- * each sensor's space is the network encoder's, turned by a rotation of its own. Gateways share one.
+ * Per-node embedding spaces, modelling separately trained encoders. Each sensor's space is a random rotation of the network encoder's;
+ * gateways share one.
  */
 
 import { deriveKey, type Key, normals } from "../../../base/chance.ts";
@@ -10,26 +10,25 @@ import { stored } from "../../../base/stored.ts";
 import { spaceHash32 } from "../vframe/space-hash.ts";
 import { randomRotation, rotated, rotatedBack } from "./random-rotation.ts";
 
-/** What a network's dialects have in common. */
 export interface DialectSettings {
   readonly encoder: Encoder;
   readonly networkKey: Key;
-  /** Standard deviation of the noise with which a node's encoder sees anchors, by that of a component of the anchor. */
+  /** Standard deviation of an encoder's noise on anchors, relative to that of a component. */
   readonly noise: number;
-  /** How many different encoders the sensors have; left out: each its own. */
+  /** Number of distinct sensor encoders; by default one per sensor. */
   readonly encoders?: number | undefined;
-  /** Whether the gateways' space is the network encoder's own, in which codewords are trits. */
+  /** Whether gateways use the network encoder's own space, in which codewords are ternary. */
   readonly isGatewayUnrotated?: boolean;
 }
 
-/** Components of what is read are steps of this many to the largest: those of a signed byte. */
+/** Decoded vectors are scaled to the int8 range. */
 const STEPS = 127;
-/** Anchors that are kept, the others being drawn each time: those of an alignment as published. */
+/** Covers an alignment of the published size; further anchors are regenerated on demand. */
 const ANCHORS_KEPT = 1000;
 
 const GATEWAYS = "gateways";
 
-/** All dialects of a network, each worked out once. */
+/** All embedding spaces of a network, created on demand. */
 export class Dialects {
   readonly settings: DialectSettings;
   readonly #dialects = new Map<string, Dialect>();
@@ -39,19 +38,18 @@ export class Dialects {
     this.settings = settings;
   }
 
-  /** That of the gateways. */
   ofGateways(): Dialect {
     return this.#of(GATEWAYS, GATEWAYS);
   }
 
-  /** @param generation counts up each time that this node's encoder is replaced; its space keeps its name */
+  /** @param generation number of encoder replacements; the space ID stays the same */
   ofSensor(node: string, generation: number): Dialect {
     const { encoders } = this.settings;
     const spaceId = encoders === undefined ? `sensor/${node}` : `encoder/${encoderOf(node, encoders)}`;
     return this.#of(spaceId, `${spaceId}/${generation}`);
   }
 
-  /** Anchor number `row`, as everybody draws it. */
+  /** Anchor `row` before any rotation, equal for all nodes. */
   drawn(row: number): Float64Array {
     const { networkKey, encoder } = this.settings;
     const kept = this.#anchors[row];
@@ -66,13 +64,13 @@ export class Dialects {
   }
 }
 
-/** Nodes that are numbered take the encoders in turn, so that all are used; others by a hash of their name. */
+/** Assigns encoders round-robin to numbered nodes, so that all are used, and by name hash to others. */
 function encoderOf(node: string, encoders: number): number {
   const [number] = /\d{1,9}$/.exec(node) ?? [hashOfName(node) >>> 0];
   return Number(number) % encoders;
 }
 
-/** One encoder, as it is now. */
+/** One generation of one encoder's space. */
 export class Dialect {
   readonly spaceId: string;
   readonly spaceHash32: number;
@@ -80,7 +78,7 @@ export class Dialect {
   readonly #rotation: Float64Array;
   readonly #noiseKey: Key;
 
-  /** @param spaceId what it calls its space @param name of this generation of it */
+  /** @param name identifies this generation of the space */
   constructor(network: Dialects, spaceId: string, name: string) {
     const { networkKey, encoder, isGatewayUnrotated } = network.settings;
     const { dimensions } = encoder;
@@ -94,7 +92,7 @@ export class Dialect {
     this.#noiseKey = deriveKey(networkKey, `noise/${name}`);
   }
 
-  /** A state in this space. */
+  /** Rotates a state into this space. */
   speak(components: ArrayLike<number>): Float64Array {
     return rotated(components, this.#rotation);
   }
@@ -104,10 +102,7 @@ export class Dialect {
     return rotatedBack(vector, this.#rotation);
   }
 
-  /**
-   * The true error of a rotation from this space into another: the mean cosine distance between what it makes of a unit vector
-   * and that vector in the other space, over all directions.
-   */
+  /** True error of an estimated rotation into another space: the mean cosine distance over all directions. */
   errorOf(rotation: Float64Array, other: Dialect): number {
     const { dimensions } = this.#network.settings.encoder;
     let trace = 0;
@@ -118,7 +113,7 @@ export class Dialect {
     return Math.max(0, 1 - trace / dimensions);
   }
 
-  /** What a vector of this space says, in the steps of a codeword. */
+  /** Rotates a vector back and quantises it to int8. */
   understand(vector: ArrayLike<number>): Int8Array {
     const back = this.unrotated(vector);
     const largest = back.reduce((most, component) => Math.max(most, Math.abs(component)), 0);
@@ -135,7 +130,10 @@ export class Dialect {
   }
 }
 
-/** Anchor number `row`: isotropic, of unit variance a component. @param key the network's, so that all draw the same */
+/**
+ * Generates anchor `row`: isotropic, with unit variance per component.
+ * @param key shared by the network, so that all nodes get the same
+ */
 export function anchor(key: Key, row: number, dimensions: number): Float64Array {
   return normals(deriveKey(key, "anchors"), row * dimensions, dimensions);
 }

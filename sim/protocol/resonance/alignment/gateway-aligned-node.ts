@@ -1,6 +1,6 @@
 /**
- * A Resonance node whose gateway aligns each sensor's embedding space with its own (`alignment.with: gateway`). Sensors send in
- * their own spaces. An event that arrives before the alignment, or in another space than the agreed one, cannot be read.
+ * A Resonance node for `alignment.with: gateway`. Sensors send in their own embedding spaces, which the gateway aligns with its own. Events
+ * that arrive before alignment, or in a space other than the agreed one, cannot be decoded.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import type { FramedEvent } from "../event-framing.ts";
@@ -15,12 +15,11 @@ import { isEnvelope } from "./session-envelope.ts";
 import { SessionRoutes, type WaysDown } from "./session-routes.ts";
 
 const TRANSLATE_WORK = 14;
-/** Events that wait for the gateway's processor: own choice. */
+/** Our choice: limit on events queued for the gateway's processor. */
 const UNREAD_MAX = 1024;
 
-/** As plain data. */
 export type GatewayAlignedState = {
-  /** `null`: as after the first boot. */
+  /** `null` for a first boot. */
   readonly protocol: ResonanceState | null;
   readonly ways: WaysDown;
   readonly sensor: SensorState | null;
@@ -35,10 +34,10 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
   readonly #routes: SessionRoutes;
   readonly #sensor: SensorSession | undefined;
   readonly #gateway: GatewaySessions | undefined;
-  /** Events that the gateway is about to read. */
+  /** Events awaiting rotation at the gateway. */
   #unread: GatewayAlignedState["unread"];
 
-  /** @param state what {@link snapshot} gave before */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, resonance: ResonanceNetwork, alignment: AlignmentNetwork, state?: GatewayAlignedState) {
     super();
     const routes = new SessionRoutes(host, state?.ways);
@@ -103,11 +102,11 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     else if (envelope !== undefined) this.#sensor?.receive(envelope.frame);
   }
 
-  /** An event is read once the processor has rotated its vector into the gateway's space. */
+  /** An event is decoded after the processor has rotated it into the gateway's space. */
   #hearEvent(frame: Uint8Array, from: Address, gateway: GatewaySessions): void {
     const { framing, route } = this.#resonance;
     const event = framing.decode(frame);
-    // The many copies of a flood are not worth a rotation each.
+    // Flood duplicates are not rotated.
     if (event === undefined || (route === "flood" && this.inner.knows(event))) this.inner.onFrame(frame, from);
     else if (gateway.alignmentFor(event) === undefined) this.#reject(event, frame, from);
     else if (this.#unread.length >= UNREAD_MAX) this.#host.note("overflow");
@@ -117,7 +116,7 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     }
   }
 
-  /** A flood goes on, since the sender's own gateway may lie behind this one. */
+  /** Flooding continues, since the sender's own gateway may lie beyond this one. */
   #reject(event: FramedEvent, frame: Uint8Array, from: Address): void {
     this.#host.note(event.spaceHash32 === undefined ? "not-aligned" : "unknown-space");
     if (this.#resonance.route === "flood") this.inner.onFrame(frame, from);
@@ -132,14 +131,17 @@ export class GatewayAlignedNode extends NodeLayer<ResonanceNode> {
     if (first === undefined || this.#gateway === undefined) return;
     this.#unread = others;
     const event = this.#resonance.framing.decode(first.frame);
-    // Meanwhile the space may have turned out to fit no longer.
+    // The alignment may have been invalidated meanwhile.
     if (event !== undefined && this.#gateway.alignmentFor(event) === undefined)
       this.#reject(event, first.frame, first.from);
     else this.inner.onFrame(first.frame, first.from);
   }
 }
 
-/** Sessions and alignments are in flash, or each restart of a gateway would have all sensors send their anchors again. Own choice. */
+/**
+ * The state kept in flash. Our choice: it includes sessions and alignments, or every gateway restart would make all sensors resend their
+ * anchors.
+ */
 export function storedOfGateway(state: PlainData): PlainData {
   return { ...(state as GatewayAlignedState), protocol: null, unread: [] };
 }

@@ -1,4 +1,4 @@
-/** A gateway's session with one sensor: the anchors received so far, and the rotation of its vectors. */
+/** The gateway's session with one sensor: the anchors received so far, and the resulting rotation. */
 import type { Agreement } from "../handshake/agreement.ts";
 import { Responder, type ResponderState } from "../handshake/responder.ts";
 import { fromHalves } from "../vframe/half-array.ts";
@@ -8,7 +8,7 @@ import { AnchorCollection, type HeldAnchors } from "./anchor-plan.ts";
 import { type Alignment, HALF_PRECISION, residualOf } from "./procrustes.ts";
 import { solveOnce } from "./solve-once.ts";
 
-/** As plain data. An alignment is found again from its anchors. */
+/** A snapshot; the alignment is recomputed from its anchors. */
 export type GatewaySessionState = {
   readonly responder: ResponderState;
   readonly collecting: { readonly session: string; readonly anchors: HeldAnchors } | null;
@@ -24,10 +24,10 @@ export class GatewaySession {
   #collecting: { readonly session: string; readonly anchors: AnchorCollection } | undefined;
   #aligned: { readonly session: string; readonly halves: Uint8Array; readonly alignment: Alignment } | undefined;
 
-  /** The last anchor that came by itself in a session, or parts of it. */
+  /** The latest probe anchor, possibly incomplete. */
   #probing: { readonly session: string; readonly probe: number; readonly anchor: AnchorCollection } | undefined;
 
-  /** @param state what {@link state} gave before; of another plan, the anchors are forgotten */
+  /** @param state a saved {@link state}; anchors of a different plan are discarded */
   constructor(network: AlignmentNetwork, port: Port, state?: GatewaySessionState) {
     const { plan, probePlan, dialects } = network.settings;
     this.#network = network;
@@ -50,7 +50,7 @@ export class GatewaySession {
     };
   }
 
-  /** The session that is agreed. */
+  /** The agreed session, if any. */
   get session(): string | undefined {
     return this.responder.agreement?.session ?? undefined;
   }
@@ -59,12 +59,15 @@ export class GatewaySession {
     return this.responder.agreement;
   }
 
-  /** How the sensor's vectors read here; undefined where they are not to be understood. */
+  /** The rotation for the sensor's vectors; `undefined` until aligned in this session. */
   get alignment(): Alignment | undefined {
     return this.#aligned !== undefined && this.#aligned.session === this.session ? this.#aligned.alignment : undefined;
   }
 
-  /** The anchors of the present session. @throws TypeError where there is none */
+  /**
+   * The current session's anchors.
+   * @throws TypeError without a session
+   */
   get anchors(): AnchorCollection {
     const { session } = this;
     if (session === undefined) throw new TypeError("Anchors are collected in a session.");
@@ -74,9 +77,9 @@ export class GatewaySession {
   }
 
   /**
-   * Takes a part of an anchor that comes by itself.
-   * @param number counted on from probe to probe; in another session it may begin again
-   * @returns how badly the anchor fits, once it is whole and where there is an alignment
+   * Adds a chunk of a probe anchor.
+   * @param number runs on across probes; may restart in a new session
+   * @returns the anchor's residual, once it is complete and the session is aligned
    */
   probe(number: number, halves: Uint8Array): number | undefined {
     const { session, alignment } = this;
@@ -94,15 +97,15 @@ export class GatewaySession {
     return residualOf(alignment, { ...shape, values }, { ...shape, values: ours });
   }
 
-  /** What was aligned, or collected, no longer holds. */
+  /** Discards the alignment and any collected anchors. */
   forget(): void {
     this.#aligned = undefined;
     this.#collecting = undefined;
   }
 
   /**
-   * Aligns by the anchors, which are then forgotten.
-   * @returns whether they were all there, of the present session, and fit
+   * Solves the alignment and releases the collected anchors.
+   * @returns whether they were complete, of this session, and fit
    */
   solve(): boolean {
     const collected = this.#collecting;
@@ -117,7 +120,7 @@ export class GatewaySession {
     try {
       const theirs = { count, dimensions, values: fromHalves(halves) };
       const alignment = solveOnce(theirs, this.#network.gatewayAnchors, { precision: HALF_PRECISION });
-      // What is not a number is not above it either.
+      // Also rejects NaN.
       if (!(alignment.residual <= residualMax)) return false;
       this.#aligned = { session, halves, alignment };
       return true;

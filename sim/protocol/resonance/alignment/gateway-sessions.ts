@@ -1,7 +1,6 @@
 /**
- * The gateway's side of alignments. It collects the anchors of one sensor at a time, so that they do not crowd the channel
- * out, asking again for what is missing; finds how that sensor's space lies to its own; and looks at the anchors that
- * come later. Where those no longer fit, it collects anew.
+ * Gateway side of alignment. It collects anchors from one sensor at a time to limit channel load, re-requests missing chunks, and solves
+ * for that sensor's rotation. If a later probe no longer fits, it collects again.
  */
 import type { Host } from "../../../host.ts";
 import type { FramedEvent } from "../event-framing.ts";
@@ -20,33 +19,29 @@ import type { SessionRoutes } from "./session-routes.ts";
 export const COLLECT_TIMER = 13;
 export const SOLVE_WORK = 13;
 
-/** Without a new chunk for so long, what is missing is asked for again; doubled each time. Own choice: a few strobes a hop. */
+/** Timeout before re-requesting chunks; doubles each time. Our choice: a few strobes per hop. */
 const QUIET_US = 10_000_000;
-/** Requests in vain after which it is another's turn: own choice; the last wait is then 160 s. */
+/** Our choice: unanswered requests before moving to the next sensor; the last timeout is 160 s. */
 const REQUESTS_MAX = 5;
-/**
- * Sessions at one time: own choice, that of seen messages. Where there are more, those go first that are not aligned, so
- * that names which nobody has cannot drive out those who are.
- */
+/** Our choice, equal to the seen cache. Unaligned sessions are evicted first, so that bogus names cannot displace aligned sensors. */
 const SESSIONS_MAX = 4096;
 
-/** As plain data. */
 export type GatewayState = {
-  /** The one heard least recently first. */
+  /** Least recently heard first. */
   readonly sessions: readonly (readonly [name: string, session: GatewaySessionState])[];
   readonly waiting: readonly string[];
   readonly turn: Turn | null;
 };
 
-/** Whose anchors are collected. */
+/** The sensor whose anchors are being collected. */
 type Turn = {
   readonly name: string;
   readonly session: string;
-  /** Requests without a new chunk since. */
+  /** Requests since the last new chunk. */
   readonly requests: number;
   /** The last chunk asked for. */
   readonly last: number;
-  /** All are there, and are being worked on. */
+  /** All chunks have arrived and the solver is running. */
   readonly isSolving: boolean;
 };
 
@@ -58,7 +53,7 @@ export class GatewaySessions {
   readonly #waiting: string[];
   #turn: Turn | undefined;
 
-  /** @param state what {@link state} gave before */
+  /** @param state a saved {@link state} to restore */
   constructor(host: Host, network: AlignmentNetwork, routes: SessionRoutes, state?: GatewayState) {
     this.#host = host;
     this.#network = network;
@@ -84,7 +79,7 @@ export class GatewaySessions {
     else this.#nextTurn();
   }
 
-  /** How to read an event; undefined where it is not to be understood. */
+  /** The alignment for an event; `undefined` if its sender or space is not aligned. */
   alignmentFor({ nodeId, meta, spaceHash32 }: FramedEvent): Alignment | undefined {
     const session = this.#sessions.get(nodeId);
     const { agreement } = session ?? {};
@@ -94,7 +89,7 @@ export class GatewaySessions {
     return isAgreed ? session?.alignment : undefined;
   }
 
-  /** A frame of a sensor's session came up. */
+  /** Handles an upstream frame of a sensor's session. */
   receive(name: string, bytes: Uint8Array): void {
     const frame = readFrame(bytes);
     if (frame === undefined) {
@@ -126,13 +121,13 @@ export class GatewaySessions {
     const session = this.#sessions.get(turn.name);
     if (session?.session === turn.session) {
       if (session.solve()) this.#sayAligned(turn.name, session);
-      // Anchors of two encoders, one of them replaced meanwhile: the sensor will remind us.
+      // The anchors mix two encoder generations; the sensor will retry.
       else this.#host.note("drifted");
     }
     this.#nextTurn();
   }
 
-  /** That of a sensor, which has just been heard. */
+  /** Gets or creates a sensor's session and marks it most recently heard. */
   #sessionOf(name: string): GatewaySession {
     const known = this.#sessions.get(name);
     if (known === undefined) {
@@ -181,11 +176,11 @@ export class GatewaySessions {
     const turn = this.#turn;
     if ((turn?.name === name && turn.session === session) || this.#waiting.includes(name)) return;
     this.#waiting.push(name);
-    // What is asked for in a session that is over is not to be waited for.
+    // Do not wait for chunks requested in a superseded session.
     if (turn === undefined || (turn.name === name && !turn.isSolving)) this.#nextTurn();
   }
 
-  /** The next one that waits and has a session still. */
+  /** Starts collecting from the next waiting sensor that still has a session. */
   #nextTurn(): void {
     this.#host.cancelTimer(COLLECT_TIMER);
     this.#turn = undefined;
@@ -220,7 +215,7 @@ export class GatewaySessions {
   }
 
   #hearChunk(name: string, session: GatewaySession, { number, halves }: AnchorPart): void {
-    // Chunks that come late, or twice, or out of turn, are not wanted.
+    // Ignore late and out-of-turn chunks.
     if (this.#turn?.name !== name || this.#turn.session !== session.session || this.#turn.isSolving) return;
     const isNew = session.anchors.take(number, halves);
     if (isNew) {

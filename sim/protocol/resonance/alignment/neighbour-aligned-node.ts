@@ -1,12 +1,10 @@
 /**
- * A Resonance node that aligns itself with the common space by anchors from a neighbour (`alignment.with: neighbour`).
- *
- * The gateways' anchors spread hop by hop as a code image does in Deluge (J. Hui, D. Culler, SenSys 2004): a node asks a
- * neighbour for the chunks that it lacks, the neighbour broadcasts them, and all in range keep what they overhear. With the
- * whole set a node solves Procrustes against its own anchors, and then serves others.
- *
- * It passes on the gateways' anchors unchanged, not its own after rotation. So no error accumulates along the hops, chunks from
- * different neighbours fit together, and a replaced encoder is aligned again without traffic. The price is flash for one set.
+ * A Resonance node for `alignment.with: neighbour`: it aligns itself with the common space using anchors from a neighbour.
+ * The gateways' anchors spread hop by hop like a code image in Deluge (J. Hui, D. Culler, SenSys 2004): a node requests missing chunks, a
+ * neighbour broadcasts them, and all in range store what they overhear. With the full set, a node solves Procrustes against its own anchors
+ * and then serves others.
+ * Anchors are forwarded unchanged, so errors do not accumulate, chunks from different neighbours match, and a replaced encoder realigns
+ * without traffic. The cost is flash for one set.
  */
 import type { Address, Host, PlainData, SendOutcome } from "../../../host.ts";
 import { NodeLayer } from "../node-layer.ts";
@@ -25,36 +23,33 @@ const ENCODE_WORK = 11;
 const SOLVE_WORK = 12;
 const CHUNK_TOKEN = 11;
 const REQUEST_TOKEN = 12;
-/** In place of a requester's address. */
+/** Queue key for broadcast chunks. */
 const EVERYONE = -1;
 
-/**
- * Without a chunk for one to two times this long, a node asks for the rest. Own choice: with 1 s, requests
- * congested a field of 200 duty-cycled nodes.
- */
+/** A node re-requests after one to two times this without a chunk. Our choice: 1 s congested a field of 200 duty-cycled nodes. */
 const QUIET_US = 4_000_000;
-/** The wait doubles with each unanswered request, so often. Own choice: a node then asks about once a minute. */
+/** Limit on timeout doublings. Our choice: about one request a minute. */
 const DOUBLINGS_MAX = 3;
-/** Unanswered requests after which a node also tries other neighbours, and unicast. Own choice: about a minute. */
+/** Unanswered requests before also trying other neighbours and unicast. Our choice: about a minute. */
 const PATIENCE = 4;
-/** Pause between two chunks at most, which lets other frames through. Own choice: as gossip's jitter. */
+/** Maximum gap between chunks, to let other frames through. Our choice: gossip's jitter. */
 const GAP_US = 20_000;
-/** The same after a chunk for which the queue had no room. Own choice: the time that a few strobes take. */
+/** The gap after a chunk was dropped from a full queue. Our choice: a few strobes. */
 const PAUSE_US = 1_000_000;
-/** Chunks that a node asks for at a time. Own choice: two pages of Deluge. */
+/** Chunks per request. Our choice: two Deluge pages. */
 const PAGE_CHUNKS = 96;
-/** Requesters that are served by unicast at a time; further ones ask again. Own choice, to bound memory. */
+/** Limit on concurrent unicast requesters; others retry. Our choice, to bound memory. */
 const REQUESTERS_MAX = 64;
 
-/** What changes in a node beside its anchors and queues. */
+/** Mutable state other than anchors and queues. */
 type Progress = {
-  /** The generation of its encoder that it last solved for, or `null`. */
+  /** The encoder generation last solved for, or `null`. */
   generation: number | null;
   isSolving: boolean;
-  /** The neighbour that it asked last, or `null`. */
+  /** The neighbour last asked, or `null`. */
   source: Address | null;
   unanswered: number;
-  /** Whether a broadcast chunk has ever arrived: none reaches a radio that sleeps between polls. */
+  /** Whether a broadcast chunk has ever arrived; a radio that sleeps between polls gets none. */
   hearsBroadcasts: boolean;
   isExpecting: boolean;
   /** Whether a neighbour asked before this node could serve. */
@@ -62,9 +57,8 @@ type Progress = {
   isSending: boolean;
 };
 
-/** As plain data. */
 export type NeighbourAlignedState = {
-  /** `null`: as after the first boot. */
+  /** `null` for a first boot. */
   readonly protocol: ResonanceState | null;
   readonly anchors: HeldAnchors;
   readonly progress: Readonly<Progress>;
@@ -87,11 +81,11 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   readonly #host: Host;
   readonly #network: AlignmentNetwork;
   readonly #progress: Progress;
-  /** The chunks to send, by requester, in the order in which these are served. */
+  /** Chunks to send per requester, in service order. */
   readonly #queues: Map<Address, Set<number>>;
   #anchors: AnchorCollection;
 
-  /** @param state what {@link snapshot} gave before */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, resonance: ResonanceNetwork, network: AlignmentNetwork, state?: NeighbourAlignedState) {
     super();
     const { plan } = network.settings;
@@ -166,7 +160,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     else this.#host.note("aligned", solution.alignment.residual);
     this.#monitor();
     this.inner.repeat();
-    // One chunk tells those who asked too early to ask again.
+    // Broadcasting one chunk prompts early requesters to retry.
     if (this.#progress.wasAsked) this.#enqueue(EVERYONE, [0]);
     this.#progress.wasAsked = false;
   }
@@ -210,8 +204,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   }
 
   /**
-   * Some missing chunks, from a random one on. Short lists stay fresh while the node overhears other neighbours, and with
-   * random starts these send different chunks.
+   * A random page of missing chunks. Short lists stay current while overhearing, and random pages make neighbours send different chunks.
    */
   #wanted(): readonly number[] {
     const missing = this.#anchors
@@ -222,7 +215,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
     return missing.slice(first, first + PAGE_CHUNKS);
   }
 
-  /** The parent in the routing tree, whose link is good; if it stays silent, in turn with the others, strongest signal first. */
+  /** The routing parent, whose link is good. If it does not answer, alternates with the other neighbours, strongest first. */
   #nextSource(): Address | undefined {
     const host = this.#host;
     const { source, unanswered } = this.#progress;
@@ -257,11 +250,11 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
       progress.source = from;
       progress.unanswered = 0;
     }
-    // No request while chunks arrive: another node's may cover this one's.
+    // Defer requests while chunks arrive: another node's request may cover this one's.
     if (isServed || isNew) this.#waitForChunks();
   }
 
-  // Solving, and checking that the solution still holds.
+  // Solving and drift checks.
 
   #solve(): void {
     const { plan, dialects } = this.#network.settings;
@@ -336,7 +329,7 @@ export class NeighbourAlignedNode extends NodeLayer<ResonanceNode> {
   }
 }
 
-/** Anchors and rotation are in flash, so a restart costs no traffic. Own choice, as for sessions with the gateway. */
+/** The state kept in flash. Our choice, as for gateway sessions: anchors and rotation, so that a restart costs no traffic. */
 export function storedOfNeighbour(state: PlainData): NeighbourAlignedState {
   const { anchors, progress } = state as NeighbourAlignedState;
   const generation = progress.isSolving ? null : progress.generation;

@@ -16,7 +16,7 @@ export function centroid({ count, dimensions, values }: PointSet): Float64Array 
   return mean;
 }
 
-/** Every vector less `shift`. */
+/** Subtracts `shift` from every vector. */
 export function shifted({ count, dimensions, values }: PointSet, shift: Float64Array): PointSet {
   const moved = new Float64Array(count * dimensions);
   for (let i = 0; i < moved.length; i++) moved[i] = values[i] - shift[i % dimensions];

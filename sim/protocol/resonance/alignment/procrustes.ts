@@ -12,32 +12,29 @@ import { AlignmentError } from "./alignment-error.ts";
 import { type PointSet, requirePairs, squareSum } from "./point-set.ts";
 import { rotated } from "./random-rotation.ts";
 
-/** Half the distance from 1 to the next double, and to the next half. */
+/** Unit roundoff of float64 and float16. */
 export const DOUBLE_PRECISION = Number.EPSILON / 2;
 export const HALF_PRECISION = 1 / 2048;
 
 export interface ProcrustesOptions {
-  /** Whether one space may be larger than the other by a common factor. Default: false. */
+  /** Whether to also fit a uniform scale. Default: false. */
   readonly scaling?: boolean;
-  /** Relative error of the anchors' components: what is smaller is no direction. Default: that of doubles. */
+  /** Relative error of the anchors' components, for the rank test. Default: float64. */
   readonly precision?: number;
 }
 
-/** How vectors of one space read in another: v · scale · R. */
+/** A map between spaces: v · scale · R. */
 export interface Alignment {
   readonly dimensions: number;
-  /** R, row after row. */
+  /** R, row-major. */
   readonly rotation: Float64Array;
   readonly scale: number;
-  /**
-   * How well the spaces fit: the root of the mean square of what is left of the anchors, by that of the anchors themselves.
-   * 0 is perfect; about √2 is what unrelated spaces give before they are turned.
-   */
+  /** RMS error of the mapped anchors, relative to their RMS size. 0 is perfect; unrelated spaces give about √2 before rotation. */
   readonly residual: number;
 }
 
 /**
- * The alignment of the space of `a` with that of `b`, row i of both being the same anchor.
+ * Aligns the space of `a` with that of `b`; row i of both is the same anchor.
  * @throws AlignmentError `wrong-shape`, `too-few-anchors`, `not-finite` or `rank-deficient`
  */
 export function procrustes(a: PointSet, b: PointSet, options: ProcrustesOptions = {}): Alignment {
@@ -52,12 +49,12 @@ export function procrustes(a: PointSet, b: PointSet, options: ProcrustesOptions 
   const trace = diagonal.reduce((sum, value) => sum + value, 0);
   const [sizeA, sizeB] = [squareSum(a), squareSum(b)];
   const scale = scaling ? trace / sizeA : 1;
-  // ‖s A R − B‖² = s²‖A‖² − 2 s tr Σ + ‖B‖²: without another N d² operations, at the price of not telling 1e-8 from 0.
+  // ‖s A R − B‖² = s²‖A‖² − 2 s tr Σ + ‖B‖² saves N d² operations, but cannot resolve residuals below 1e-8.
   const left = Math.max(0, scale * scale * sizeA - 2 * scale * trace + sizeB);
   return { dimensions, rotation: flat(turned), scale, residual: Math.sqrt(left / sizeB) };
 }
 
-/** A vector as it reads in the other space. @returns a new array */
+/** Maps a vector into the other space, as a new array. */
 export function aligned({ dimensions, rotation, scale }: Alignment, vector: ArrayLike<number>): Float64Array {
   requireLength(vector, dimensions);
   const scaled = Float64Array.from(vector, (component) => component * scale);
@@ -65,7 +62,7 @@ export function aligned({ dimensions, rotation, scale }: Alignment, vector: Arra
 }
 
 /**
- * The residual of other anchors than those that an alignment was made of: its health. It rises where a space has drifted.
+ * The residual on held-out anchors, which rises when a space drifts.
  * @throws AlignmentError `wrong-shape`, `too-few-anchors` (none) or `not-finite`
  */
 export function residualOf(alignment: Alignment, a: PointSet, b: PointSet): number {

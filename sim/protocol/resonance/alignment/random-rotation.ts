@@ -1,12 +1,12 @@
 /**
- * Rotations drawn uniformly (by Haar's measure) from all of them, reflections included: the orthogonal factor of a matrix
- * of independent normals, its columns turned so that the other factor's diagonal is positive.
+ * Random orthogonal matrices and their application to vectors. They are Haar-uniform, reflections included: the Q factor of a Gaussian
+ * matrix, with column signs chosen to make R's diagonal positive.
  * Source: F. Mezzadri, "How to generate random matrices from the classical compact groups", Notices of the AMS 54(5), 2007.
  */
 import { Matrix, QrDecomposition } from "ml-matrix";
 import { type Key, normals } from "../../../base/chance.ts";
 
-/** A rotation of this key, row after row. */
+/** The rotation derived from a key, row-major. */
 export function randomRotation(key: Key, dimensions: number): Float64Array {
   const gaussian = Matrix.from1DArray(dimensions, dimensions, normals(key, 0, dimensions * dimensions));
   const decomposition = new QrDecomposition(gaussian);
@@ -29,7 +29,7 @@ export function rotated(vector: ArrayLike<number>, rotation: Float64Array): Floa
   return result;
 }
 
-/** v Rᵀ for a row vector v: back again. */
+/** v Rᵀ for a row vector v: the inverse rotation. */
 export function rotatedBack(vector: ArrayLike<number>, rotation: Float64Array): Float64Array {
   const dimensions = vector.length;
   const result = new Float64Array(dimensions);

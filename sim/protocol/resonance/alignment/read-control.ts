@@ -13,12 +13,12 @@ export type Control =
   | { readonly kind: "request"; readonly request: AnchorRequest }
   | { readonly kind: "aligned"; readonly notice: AlignedNotice };
 
-/** The frame in these bytes; undefined where there is none. */
+/** Decodes a V-Frame; `undefined` if malformed. */
 export function readFrame(bytes: Uint8Array): Frame | undefined {
   return unless([FrameError], () => decodeFrame(bytes));
 }
 
-/** What a control frame, or its bytes, say; undefined where that is nothing known. */
+/** Parses a control frame or its bytes; `undefined` if unrecognised. */
 export function readControl(received: Uint8Array | Frame): Control | undefined {
   const frame = received instanceof Uint8Array ? readFrame(received) : received;
   if (frame === undefined) return undefined;

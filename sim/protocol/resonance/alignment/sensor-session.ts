@@ -1,7 +1,6 @@
 /**
- * The sensor's side of an alignment. It asks for a session, sends the chunks of anchors that the gateway asks for, one after
- * the other, each once the one before has left, and from then on now and then one anchor more, which shows whether its
- * encoder is still the one that was aligned. It holds no set of anchors: each is passed through its encoder as it is sent.
+ * Sensor side of gateway alignment. It opens a session, sends the requested anchor chunks one at a time, and then sends periodic probe
+ * anchors that reveal encoder drift. It stores no anchors: each is encoded as it is sent.
  */
 import type { Host, SendOutcome } from "../../../host.ts";
 import { readyDocument } from "../handshake/documents.ts";
@@ -15,7 +14,7 @@ import { readControl } from "./read-control.ts";
 import { type AlignedNotice, type AnchorRequest, anchorFrame, type ChunkName, controlFrame } from "./session-frames.ts";
 import type { SessionRoutes } from "./session-routes.ts";
 
-/** Its timers, work and frames, beside those of the protocol whose vectors it aligns. */
+/** Timer IDs and tokens, distinct from those of the wrapped protocol. */
 const HANDSHAKE_TIMER = 11;
 const SESSION_TIMER = 12;
 const PAUSE_TIMER = 14;
@@ -24,30 +23,29 @@ export const ENCODE_WORK = 11;
 export const CHUNK_TOKEN = 11;
 
 /**
- * The first wait after a handshake that came to nothing, and before a gateway is reminded that does not ask for anchors, or
- * does not say that it has aligned; doubled each time. Own choice: a quarter of what an offer lasts.
+ * Initial back-off after a failed handshake, or before reminding an unresponsive gateway; doubles each time. Our choice: a quarter of an
+ * offer's lifetime.
  */
 const FIRST_WAIT_US = 30_000_000;
-/** The longest: own choice, about an hour. */
+/** Our choice: back-off of about an hour at most. */
 const DOUBLINGS_MAX = 7;
-/** After a chunk for which there was no room: own choice, the time that a few strobes take. */
+/** Pause after a chunk was dropped from a full queue. Our choice: a few strobes. */
 const PAUSE_US = 1_000_000;
 
-/** As plain data. */
 export type SensorState = {
   readonly initiator: InitiatorState;
-  /** The session that was noted as agreed. */
+  /** The last session counted as agreed. */
   readonly session: string | null;
-  /** Whether the gateway has said that it understands. */
+  /** Whether the gateway has confirmed alignment. */
   readonly isAligned: boolean;
-  /** The generation of the encoder whose anchors were asked for last. */
+  /** Encoder generation at the last anchor request. */
   readonly generation: number;
-  /** Chunks to send: those of the set by their numbers, those of probes behind them. */
+  /** Chunks to send; probe chunks are numbered after the set's. */
   readonly queue: readonly Range[];
-  /** Whether one is being encoded or sent. */
+  /** Whether a chunk is being encoded or sent. */
   readonly isBusy: boolean;
   readonly probes: number;
-  /** Waits in vain since something was heard. */
+  /** Timeouts since the last response. */
   readonly waits: number;
 };
 
@@ -62,11 +60,11 @@ const NEW: SensorState = {
   waits: 0,
 };
 
-/** A chunk, and the plan that it is one of. */
+/** A chunk and its plan. */
 interface Place {
   readonly plan: AnchorPlan;
   readonly chunk: number;
-  /** The anchor with which the plan begins. */
+  /** Index of the plan's first anchor. */
   readonly firstRow: number;
   readonly name: ChunkName;
 }
@@ -80,8 +78,8 @@ export class SensorSession {
   #state: Omit<SensorState, "initiator">;
 
   /**
-   * @param understood called where the gateway says that from now on it understands
-   * @param state what {@link state} gave before
+   * @param onAligned called when the gateway confirms alignment
+   * @param state a saved {@link state} to restore
    */
   constructor(
     host: Host,
@@ -127,7 +125,7 @@ export class SensorSession {
     else this.#onSessionTimer();
   }
 
-  /** A frame of this sensor's session came down. */
+  /** Handles a downstream frame of this session. */
   receive(frame: Uint8Array): void {
     const control = readControl(frame);
     if (control?.kind === "handshake") {
@@ -138,14 +136,14 @@ export class SensorSession {
     else this.#host.note("malformed");
   }
 
-  /** The first chunk of the queue is encoded. */
+  /** Sends the first queued chunk once it is encoded. */
   onEncoded(): void {
     if (!this.#state.isBusy) return;
     const chunk = this.#state.queue[0]?.[0];
     if (chunk === undefined || !this.#sendChunk(chunk)) this.#change({ queue: [], isBusy: false });
   }
 
-  /** The first chunk of the queue has left, or is given up: if it is missing, it will be asked for again. */
+  /** Advances the queue whatever the outcome; the gateway re-requests lost chunks. */
   onSent(outcome: SendOutcome): void {
     if (!this.#state.isBusy) return;
     const [[first, last] = [0, -1], ...others] = this.#state.queue;
@@ -160,7 +158,6 @@ export class SensorSession {
     this.#initiator.begin();
   }
 
-  /** What the handshake has come to. */
   #follow(): void {
     const { state, agreement } = this.#initiator;
     if (state.phase === "failed") {
@@ -200,7 +197,7 @@ export class SensorSession {
     const { plan } = this.#network.settings;
     const isOurs = session === this.#state.session && count === plan.count && chunkComponents === plan.chunkComponents;
     if (!isOurs) return;
-    // Asked again: what was aligned no longer holds.
+    // A new request invalidates the alignment.
     if (this.#state.isAligned) {
       this.#change({ isAligned: false });
       this.#host.note("aligning");
@@ -209,7 +206,7 @@ export class SensorSession {
     this.#waitInSession();
     const ranges = missing.filter(([first]) => first < plan.chunks);
     const queue = ranges.map(([first, last]): Range => [first, Math.min(last, plan.chunks - 1)]);
-    // The chunk at hand is not thrown away: it is one of those that are asked for, or does no harm.
+    // Keep the chunk in progress: it is either requested or harmless.
     const [atHand] = this.#state.queue;
     const isFirst = atHand !== undefined && queue[0]?.[0] === atHand[0];
     this.#change({ queue: this.#state.isBusy && atHand && !isFirst ? [[atHand[0], atHand[0]], ...queue] : queue });
@@ -252,7 +249,7 @@ export class SensorSession {
     return this.#routes.sendUp(anchorFrame(name, part, dialect.spaceHash32), CHUNK_TOKEN);
   }
 
-  /** What the queue means by a number. A probe is one anchor that is not in the set, another each time. */
+  /** Resolves a queue index. Each probe is a fresh anchor outside the set. */
   #placeOf(number: number): Place {
     const { plan, probePlan } = this.#network.settings;
     if (number < plan.chunks) return { plan, chunk: number, firstRow: 0, name: { kind: "set", number } };

@@ -1,22 +1,21 @@
 /**
- * How the frames of a session find their way over several hops. A V-Frame names no nodes, so each travels in an envelope
- * that names the sensor whose session it is: one byte that no event and no V-Frame begins with, one byte with the direction
- * and the hops left, two with the length of the name, the name, and the frame.
+ * V-Frames carry no addresses, so session frames travel in an envelope: a marker byte, a byte with direction and remaining hops, a two-byte
+ * name length, the sensor's name, and the frame.
  */
 
-/** Of a protobuf message this would be a field of the number 0, of a V-Frame a version that there is not. */
+/** Invalid as the first byte of both protobuf (field 0) and a V-Frame (unknown version). */
 const ENVELOPE = 0x02;
 const TO_GATEWAY = 0x80;
 const HOPS_MASK = 0x7f;
 const HEAD_BYTES = 4;
-/** Longest name that is read: own choice, so that what remembers names has a bound. */
+/** Our choice, to bound the memory used for names. */
 const NAME_BYTES_MAX = 1024;
 
 export interface Envelope {
   readonly isToGateway: boolean;
-  /** Hops that it may still travel after this one; 0 … 127. */
+  /** Remaining hops after this one, 0 … 127. */
   readonly hops: number;
-  /** The sensor's. */
+  /** The sensor's name. */
   readonly name: string;
   readonly frame: Uint8Array;
 }
@@ -24,7 +23,7 @@ export interface Envelope {
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 const toUtf8 = new TextEncoder();
 
-/** Whether bytes are an envelope, if a damaged one. */
+/** Whether bytes start with the envelope marker. */
 export function isEnvelope(bytes: Uint8Array): boolean {
   return bytes[0] === ENVELOPE;
 }
@@ -41,7 +40,7 @@ export function encodeEnvelope({ isToGateway, hops, name, frame }: Envelope): Ui
   return bytes;
 }
 
-/** The envelope in these bytes, the frame a view of them; undefined where they are none. */
+/** Decodes an envelope; `undefined` if malformed. The frame is a view of `bytes`. */
 export function decodeEnvelope(bytes: Uint8Array): Envelope | undefined {
   if (!isEnvelope(bytes) || bytes.length < HEAD_BYTES) return undefined;
   const nameBytes = (bytes[2] << 8) | bytes[3];

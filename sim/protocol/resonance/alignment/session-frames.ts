@@ -1,4 +1,4 @@
-/** The V-Frames of an alignment: control as Sync, anchors as Think frames of streams of their own. */
+/** V-Frames of gateway alignment sessions: Sync frames for control, and Think frames on dedicated streams for anchors. */
 import { STREAM } from "../streams.ts";
 import { encodeFrame } from "../vframe/encode.ts";
 import type { Frame } from "../vframe/frame.ts";
@@ -8,21 +8,24 @@ import { sync, think } from "../vframe/message.ts";
 import { f16Slice } from "../vframe/tensor.ts";
 import type { Range } from "../vstream/ranges.ts";
 
-/** Ranges in one request: the rest is asked for later. With them it stays below 400 bytes. */
+/** Ranges per request, which keeps it below 400 bytes; the rest is requested later. */
 const RANGES_MAX = 16;
 
-/** @param spaceHash32 the space that the sender lives in */
+/**
+ * Encodes a control document.
+ * @param spaceHash32 the sender's space
+ */
 export function controlFrame(document: JsonObject, spaceHash32: number): Uint8Array {
   return encodeFrame({ ...sync(document), ...common(STREAM.control, 0, spaceHash32) });
 }
 
-/** Of a set, or (`probe`) of one anchor more, by which the health of an alignment is told. */
+/** Identifies a chunk of the anchor set or of a drift probe. */
 export interface ChunkName {
   readonly kind: "set" | "probe";
   readonly number: number;
 }
 
-/** A chunk of anchors. @param components its numbers, in the space that is told */
+/** Encodes a chunk of anchors, whose components are in the given space. */
 export function anchorFrame(
   { kind, number }: ChunkName,
   components: ArrayLike<number>,
@@ -32,12 +35,12 @@ export function anchorFrame(
   return encodeFrame({ ...think(f16Slice(components)), ...common(stream, number, spaceHash32) });
 }
 
-/** A chunk as it arrives. */
+/** A received chunk, in float16. */
 export interface AnchorPart extends ChunkName {
   readonly halves: Uint8Array;
 }
 
-/** The anchors in a frame; undefined where there are none. */
+/** Extracts a frame's anchor chunk, if any. */
 export function readAnchors({ type, streamId, frameSeq, slices }: Frame): AnchorPart | undefined {
   const isKnown = streamId === STREAM.anchors || streamId === STREAM.probes;
   if (type !== TYPE.think || !isKnown || slices.length !== 1 || slices[0].dtype !== DTYPE.f16) return undefined;
@@ -49,7 +52,7 @@ function common(streamId: number, frameSeq: number, spaceHash32: number) {
   return { streamId, frameSeq: BigInt(frameSeq), spaceHash32, modality: MODALITY.mixed };
 }
 
-/** Asks for chunks of a set. */
+/** A request for chunks of the anchor set. */
 export interface AnchorRequest {
   /** The session's salts. */
   readonly session: string;
@@ -62,7 +65,7 @@ export function requestDocument({ session, count, chunkComponents, missing }: An
   return { method: "anchors", session, count, chunk: chunkComponents, missing: missing.slice(0, RANGES_MAX) };
 }
 
-/** The request in a document; undefined where it is something else, or malformed. */
+/** Parses a request; `undefined` for any other or malformed document. */
 export function readRequest({ method, session, count, chunk, missing }: JsonObject): AnchorRequest | undefined {
   if (method !== "anchors" || typeof session !== "string" || !Array.isArray(missing)) return undefined;
   if (!Number.isSafeInteger(count) || !Number.isSafeInteger(chunk) || missing.length > RANGES_MAX) return undefined;
@@ -75,7 +78,7 @@ function isRange(range: Json): boolean {
   return range[0] >= 0 && range[1] >= range[0];
 }
 
-/** Says that a session's spaces are aligned, and how well they fit. */
+/** Confirms a session's alignment, with its residual. */
 export interface AlignedNotice {
   readonly session: string;
   readonly residual: number;
@@ -85,7 +88,7 @@ export function alignedDocument({ session, residual }: AlignedNotice): JsonObjec
   return { method: "aligned", session, residual };
 }
 
-/** The notice in a document; undefined where it is something else, or malformed. */
+/** Parses the notice; `undefined` for any other or malformed document. */
 export function readAligned({ method, session, residual }: JsonObject): AlignedNotice | undefined {
   if (method !== "aligned" || typeof session !== "string" || typeof residual !== "number") return undefined;
   return { session, residual };

@@ -1,24 +1,24 @@
 /**
- * The way of a session's frames: up along the tree, and down where the last of them came up. Each relay remembers the
- * neighbour that it had a sensor's last frame from, so that a way down heals with the next frame up.
+ * Routing of alignment session frames: upward along the tree, and downward along the reverse path of the sensor's last frame, so that
+ * routes heal with each upward frame.
  */
 import type { Address, Host } from "../../../host.ts";
 import { TREE_HOPS_MAX } from "../../mesh/tree-route.ts";
 import { decodeEnvelope, type Envelope, encodeEnvelope } from "./session-envelope.ts";
 
-/** Sensors that a relay knows a way down to; the one longest unheard of is forgotten. Own choice. */
+/** Our choice: downward routes per relay, evicted LRU. */
 const WAYS_MAX = 4096;
-/** The token of frames whose outcome nobody waits for. */
+/** Token for frames whose outcome is ignored. */
 const NO_TOKEN = 0;
 
-/** As plain data: names and the neighbours that lead to them, the least recently heard first. */
+/** Next hop by sensor name, least recently heard first. */
 export type WaysDown = readonly (readonly [name: string, next: Address])[];
 
 export class SessionRoutes {
   readonly #host: Host;
   readonly #down: Map<string, Address>;
 
-  /** @param state what {@link state} gave before */
+  /** @param state a saved {@link state} to restore */
   constructor(host: Host, state: WaysDown = []) {
     this.#host = host;
     this.#down = new Map(state);
@@ -28,7 +28,10 @@ export class SessionRoutes {
     return [...this.#down];
   }
 
-  /** Sends a frame of this sensor's own session. @returns whether there is a way */
+  /**
+   * Sends a frame of this sensor's session.
+   * @returns whether there is a route
+   */
   sendUp(frame: Uint8Array, token: number = NO_TOKEN): boolean {
     return this.#passUp({ isToGateway: true, hops: TREE_HOPS_MAX - 1, name: this.#host.name, frame }, token);
   }
@@ -38,7 +41,7 @@ export class SessionRoutes {
     this.#passDown({ isToGateway: false, hops: TREE_HOPS_MAX - 1, name, frame });
   }
 
-  /** What is for this node; anything else is passed on, or dropped and noted. */
+  /** Returns an envelope addressed to this node; forwards or drops others. */
   hear(bytes: Uint8Array, from: Address): Envelope | undefined {
     const envelope = decodeEnvelope(bytes);
     if (envelope === undefined) {

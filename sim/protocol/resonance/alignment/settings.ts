@@ -1,4 +1,4 @@
-/** The alignment part of the Resonance protocol: its settings, and the nodes that they make. */
+/** Settings, validation and node factory for Resonance's embedding-space alignment. */
 import { deriveKey, keyOf } from "../../../base/chance.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";
@@ -16,22 +16,19 @@ import { NeighbourAlignedNode, type NeighbourAlignedState, storedOfNeighbour } f
 import { isEnvelope } from "./session-envelope.ts";
 
 const US_PER_MS = 1000;
-/**
- * A healthy residual by the noise of each side: both see the anchors with it (√2), and what is left of noise may be a little
- * more in one anchor than in the mean of many. Own choice.
- */
+/** Our choice: the largest healthy residual relative to the noise. Both sides add noise (√2), and single anchors vary around the mean. */
 const HEALTHY_BY_NOISE = 2;
 
-/** In the metrics, a node is aligned when its true cosine error is below this share of the threshold. Own choice. */
+/** Our choice: for metrics, a node is aligned when its true cosine error is below this fraction of the threshold. */
 const ERROR_SHARE = 0.1;
-/** In place of a threshold of 0, which no error is below. Own choice: half a level of 96 dimensions. */
+/** Replaces a threshold of 0. Our choice: half a level at 96 dimensions. */
 const NO_FILTER_THRESHOLD = 0.01;
 
-/** Of rounding to whole steps, 1/√12 of one, and of clipping at ±4σ. */
+/** Noise from int8 rounding (1/√12 of a step) and clipping at ±4σ. */
 const ROUNDING_NOISE = 0.01;
 const FRAME_BYTES_MIN = 64;
 const FRAME_BYTES_MAX = 1152;
-/** Own choice: 5 IEEE 802.15.4 frames, which leaves 3 of the 8 that Contiki-NG has room for. */
+/** Our choice: 5 IEEE 802.15.4 frames, of the 8 that Contiki-NG can queue. */
 const UNICAST_FRAME_BYTES = 384;
 
 export const alignmentParameters = describe({
@@ -150,7 +147,7 @@ function checkAnchors(settings: AlignmentValues, dimensions: number): void {
     );
 }
 
-/** Broadcasts are not acknowledged, and one lost fragment loses the chunk: so chunks for neighbours are not fragmented. */
+/** Neighbour chunks are unfragmented: broadcasts are not acknowledged, and one lost fragment loses the chunk. */
 function planOf(settings: AlignmentValues, dimensions: number, { datagramFrames }: ProtocolContext): AnchorPlan {
   if (settings.with === "gateway")
     return anchorPlan(settings.anchors, dimensions, settings.frame ?? UNICAST_FRAME_BYTES);
@@ -160,7 +157,7 @@ function planOf(settings: AlignmentValues, dimensions: number, { datagramFrames 
 }
 
 /**
- * The nodes of a network whose sensors have embedding spaces of their own.
+ * Builds the node factory for a network whose sensors have their own embedding spaces.
  * @throws ProtocolSettingError
  */
 export function alignedNodes(
@@ -201,7 +198,7 @@ export function alignedNodes(
   };
 }
 
-/** What an alignment costs, for the reader of a result. */
+/** Describes the cost of alignment for the user. */
 export function alignmentNotes(settings: AlignmentValues, dimensions: number, context: ProtocolContext): string[] {
   const plan = planOf(settings, dimensions, context);
   const set = `${plan.count} anchors of ${dimensions} dimensions travel in ${plan.chunks} frames of ${planBytes(plan)} bytes together`;

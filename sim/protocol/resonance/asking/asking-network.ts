@@ -1,28 +1,28 @@
-/** What all nodes of a network have in common in which some ask and others answer. */
+/** Configuration and models shared by all nodes of a question-answering network. */
 import type { Host, Work } from "../../../host.ts";
 import type { Message } from "../vframe/message.ts";
 import type { LearntModel } from "./learnt-model.ts";
 import type { Question } from "./question-frames.ts";
 
 export interface AskingNetwork {
-  /** The names of those who answer; empty where the gateway does. */
+  /** Names of the specialists; empty if the gateway answers. */
   readonly specialists: readonly string[];
-  /** What each of them has learnt; where nobody else answers, the gateway's alone. */
+  /** Each specialist's model, or the gateway's alone. */
   readonly models: readonly LearntModel[];
-  /** Whom the gateway asks, by their places; `undefined` where it cannot read the question. */
+  /** Indices of the specialists to ask; `undefined` for a malformed query. */
   chosenFor(query: Uint8Array): readonly number[] | undefined;
-  /** What that choice costs the gateway. */
+  /** The gateway's cost of that selection. */
   readonly choiceWork: Work;
-  /** A text, by its number, as a question carries it. */
+  /** Encodes a text, given by index, as a query. */
   queryOf(text: number): Uint8Array;
-  /** The vector of a question; `undefined` where it is none. */
+  /** A query's vector; `undefined` if malformed. */
   vectorOf(query: Uint8Array): ArrayLike<number> | undefined;
-  /** What it costs who answers to have that vector: nothing where it came with the question. */
+  /** The answering node's cost of obtaining the vector; zero if the query is one. */
   readonly readingWork: Work;
   readonly answerBytes: number;
-  /** What the gateway sends with its n-th answer to a node, so that it learns; `undefined`: nothing. */
+  /** Training data sent with the gateway's n-th answer to a node, if any. */
   correctionOf(vector: ArrayLike<number>, answer: number, n: number): Message | undefined;
-  /** A text that says this answer, by its number. */
+  /** Index of a text that represents this answer. */
   textOf(answer: number): number;
 }
 
@@ -32,14 +32,14 @@ export function answeringWork({ models: [model], readingWork }: AskingNetwork): 
   return { ...readingWork, operations: readingWork.operations + operations, bytes: readingWork.bytes + bytes };
 }
 
-/** Questions that wait for a node's processor, the first of them next. */
+/** FIFO of questions waiting for a node's processor. */
 export class WaitingQuestions {
   readonly #host: Host;
   readonly #work: Work;
   readonly #token: number;
   #questions: readonly Question[];
 
-  /** @param token of the work that each takes */
+  /** @param token work token for each question */
   constructor(host: Host, work: Work, token: number, questions: readonly Question[] = []) {
     this.#host = host;
     this.#work = work;
@@ -47,7 +47,7 @@ export class WaitingQuestions {
     this.#questions = questions;
   }
 
-  /** The node boots: what it was working on begins again. */
+  /** Restarts the pending work at boot. */
   start(): void {
     for (const _ of this.#questions) this.#host.work(this.#work, this.#token);
   }

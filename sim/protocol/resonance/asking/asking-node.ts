@@ -1,4 +1,4 @@
-/** A node that asks the gateway, and answers what the gateway asks it where it is a specialist. */
+/** A node that sends questions to the gateway and, if it is a specialist, answers those routed to it. */
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
 import { FrameNode } from "../../mesh/frame-node.ts";
 import { identityOf } from "../../mesh/message.ts";
@@ -17,7 +17,7 @@ import {
 
 const ANNOUNCE_TIMER = 1;
 const ANSWER_WORK = 1;
-/** A specialist that the gateway has not heard of says again that it is there. Own choice. */
+/** Our choice: a specialist repeats its announcement until acknowledged. */
 const ANNOUNCE_EVERY_US = 10_000_000;
 
 export type AskingState = {
@@ -30,12 +30,12 @@ export type AskingState = {
 export class AskingNode extends FrameNode {
   readonly #host: Host;
   readonly #network: AskingNetwork;
-  /** Its place among the specialists; −1: it is none. */
+  /** −1 if not a specialist. */
   readonly #place: number;
   readonly #stamps: TimeStamps;
   readonly #parts: QuestionParts;
   readonly #waiting: WaitingQuestions;
-  /** Whether the gateway knows that this specialist is there. */
+  /** Whether the gateway has acknowledged this specialist. */
   #isKnown: boolean;
 
   constructor(host: Host, network: AskingNetwork, state?: AskingState) {

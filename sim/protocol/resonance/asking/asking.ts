@@ -1,4 +1,4 @@
-/** Questions that nodes ask in their own words: who should answer, and what does asking cost? */
+/** The `asking` protocol definition: nodes send free-text questions, which the gateway answers or routes to specialists. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Lesson } from "../../../base/texts.ts";
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
@@ -122,7 +122,7 @@ function specialistsOf({ who, specialists = [] }: Settings, lessons: readonly Le
   );
 }
 
-/** @throws ProtocolSettingError where nobody teaches */
+/** @throws ProtocolSettingError if nodes learn but the gateway does not answer */
 function learningOf({ who, learns, weights }: Settings, lessons: readonly Lesson[]): Learning | undefined {
   if (learns === "off") return undefined;
   if (who !== "gateway")
@@ -135,7 +135,7 @@ function learningOf({ who, learns, weights }: Settings, lessons: readonly Lesson
   return { from: learns.from, answers: learns.from === "model" ? classes : learns.answers, weights };
 }
 
-/** @throws ProtocolSettingError also where the packing cannot carry what the encoder gives */
+/** @throws ProtocolSettingError also if the packing cannot carry the encoder's output */
 function checkedNetwork(settings: Settings, context: ProtocolContext): AskingNetwork {
   const taught = taughtBy(settings, context);
   try {
@@ -163,7 +163,7 @@ function build(settings: Settings, context: ProtocolContext): Protocol {
     usesDatagrams: true,
     create: (host) => make(host),
     restore: make,
-    // A gateway that has forgotten its specialists would not find them again.
+    // Keep all state: specialists do not re-announce after a gateway restart.
     storedOf: (state) => state,
   };
 }

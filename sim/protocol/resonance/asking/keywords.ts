@@ -1,6 +1,6 @@
-/** Chooses a specialist by the words of a question, without vectors: each word speaks for those whose lessons have it. */
+/** Selects a specialist without vectors: each word of a question votes for the topics whose training texts contain it. */
 export class Keywords {
-  /** How often each word occurs in the lessons of each topic. */
+  /** Per word, the number of training texts of each topic that contain it. */
   readonly #counts = new Map<string, number[]>();
   readonly #topics: number;
 
@@ -14,7 +14,7 @@ export class Keywords {
       }
   }
 
-  /** The topic that most words speak for; the first of several alike. */
+  /** The topic with the most votes; the first on a tie. */
   topicOf(text: string): number {
     const votes = Array.from({ length: this.#topics }, () => 0);
     for (const word of wordsOf(text)) {

@@ -1,23 +1,22 @@
-/** What a node learns from the answers to its questions, until it answers by itself. */
+/** Trains a node's local classifier from the gateway's answers. */
 import { fromHalves } from "../vframe/half-array.ts";
 import { critique, type Message, type MessageView } from "../vframe/message.ts";
 import { f16Slice, sliceValues } from "../vframe/tensor.ts";
 import { LearntModel, unit } from "./learnt-model.ts";
 
-/** How nodes learn. */
 export interface Learning {
   /**
-   * `labels`: answers alone. `critiques`: also by how much the question's vector diverges from the middle of its class. `model`: from the
-   * middle of one class after the other, until all are there.
+   * `labels`: answers only. `critiques`: also the question's offset from its class centroid. `model`: one class centroid per answer, until
+   * all have arrived.
    */
   readonly from: "labels" | "critiques" | "model";
-  /** Answers after which a node has learnt enough; of a model, its classes. */
+  /** Answers needed to finish training; for `model`, the number of classes. */
   readonly answers: number;
-  /** Numbers that its model can keep. */
+  /** Model capacity, in weights. */
   readonly weights: number;
 }
 
-/** An example as plain data: a vector in halves. */
+/** A training example in float16. */
 type Kept = { readonly halves: Uint8Array; readonly class: number };
 
 export type LearnerState = { readonly answers: number; readonly examples: readonly Kept[] };
@@ -33,20 +32,19 @@ export class Learner {
     this.#examples = state?.examples ?? [];
   }
 
-  /** Whether it answers by itself from now on. */
+  /** Whether training is complete. */
   get isReady(): boolean {
     const { from, answers } = this.#learning;
     return (from === "model" ? this.#examples.length : this.#answers) >= answers && this.#examples.length > 0;
   }
 
-  /** An answer to its question came. */
   hearAnswer(vector: ArrayLike<number>, answer: number): void {
     if (this.isReady) return;
     this.#answers++;
     if (this.#learning.from === "labels") this.#learn(unit(Float64Array.from(vector)), answer);
   }
 
-  /** A correction of its question's vector came. */
+  /** Learns a class centroid from the correction to a question's vector. */
   hearCritique(
     vector: ArrayLike<number>,
     { divergence, explanation }: MessageView & { readonly kind: "critique" },
@@ -54,7 +52,7 @@ export class Learner {
     const by = sliceValues(divergence.slice);
     const own = unit(Float64Array.from(vector));
     const answer = Number(explanation?.answer);
-    // What was said of this class before said the same.
+    // Earlier critiques of this class gave the same centroid.
     this.#examples = this.#examples.filter((one) => one.class !== answer);
     this.#learn(
       own.map((component, i) => component + by[i]),
@@ -76,7 +74,7 @@ export class Learner {
   }
 }
 
-/** What who knows better says of a question: how far its vector is from the middle of a class. */
+/** Builds a critique: the offset from a question's vector to a class centroid. */
 export function critiqueOf(vector: ArrayLike<number>, middle: ArrayLike<number>, answer: number): Message {
   const own = unit(Float64Array.from(vector));
   return critique(f16Slice(own.map((component, i) => middle[i] - component)), undefined, { answer });

@@ -1,4 +1,4 @@
-/** A node that asks until it has learnt enough, and then answers its questions itself. */
+/** A node that asks the gateway until it is trained, and then answers its own questions. */
 import type { Address, Host, PlainData, SampleBlock } from "../../../host.ts";
 import { FrameNode } from "../../mesh/frame-node.ts";
 import { identityOf } from "../../mesh/message.ts";
@@ -10,7 +10,7 @@ import { Learner, type LearnerState, type Learning } from "./learner.ts";
 import { answerIn, framed, type Question, readDatagram } from "./question-frames.ts";
 
 const ANSWER_WORK = 2;
-/** Its own address: its questions go nowhere. */
+/** Sender address of locally answered questions. */
 const HERE = -1;
 
 export type LearningState = {
@@ -28,7 +28,7 @@ export class LearningNode extends FrameNode {
   readonly #learner: Learner;
   readonly #stamps: TimeStamps;
   readonly #waiting: WaitingQuestions;
-  /** The last question that it asked others. */
+  /** The last query sent to the gateway. */
   #asked: Uint8Array;
 
   constructor(host: Host, network: AskingNetwork, learning: Learning, state?: LearningState) {
@@ -79,7 +79,7 @@ export class LearningNode extends FrameNode {
     this.#asking.onTimer();
   }
 
-  /** The gateway learns the answer, without the question. */
+  /** Reports the answer to the gateway, without the question. */
   override onWorkDone(): void {
     const question = this.#waiting.next();
     const vector = question && this.#network.vectorOf(question.query);

@@ -1,9 +1,6 @@
 /**
- * A small model that has learnt from examples: it keeps the middle of the vectors of each class, and takes a new vector for one of the
- * class whose middle is most like it.
- *
- * Source: the nearest centroid, after J. Rocchio, "Relevance feedback in information retrieval", 1971. A model without room for all
- * components looks at a part of them: T. K. Ho, "The random subspace method", IEEE PAMI 20(8), 1998.
+ * A nearest-centroid classifier, after J. Rocchio, "Relevance feedback in information retrieval", 1971. If its capacity is too small, it
+ * uses a subset of the components: T. K. Ho, "The random subspace method", IEEE PAMI 20(8), 1998.
  */
 import type { Work } from "../../../host.ts";
 
@@ -13,19 +10,18 @@ export interface Example {
 }
 
 export interface ModelRoom {
-  /** Numbers that it can keep: one for each class and component. */
+  /** Capacity; each class needs one weight per component. */
   readonly weights: number;
-  /** Which part of the components it looks at, where it cannot keep all. */
+  /** Selects the subset of components if not all fit. */
   readonly part: number;
 }
 
-/** Bytes of a number that it keeps. */
 const WEIGHT_BYTES = 4;
 
 export class LearntModel {
-  /** What asking it once costs: a multiply-accumulate for each weight. */
+  /** Cost of one classification: a multiply-accumulate per weight. */
   readonly work: Work;
-  /** The components that it looks at. */
+  /** Indices of the components used. */
   readonly #components: readonly number[];
   readonly #middles: readonly (readonly [name: number, middle: Float64Array])[];
 
@@ -44,12 +40,12 @@ export class LearntModel {
     this.work = { operations: 2 * used, bytes: WEIGHT_BYTES * used };
   }
 
-  /** Each class with its middle: a unit vector of the components that the model looks at. */
+  /** Each class with its centroid, a unit vector over the components used. */
   get middles(): readonly (readonly [name: number, middle: Float64Array])[] {
     return this.#middles;
   }
 
-  /** The class that a vector is taken for; of several alike, the first that was learnt. */
+  /** The class with the most similar centroid; the first learned on a tie. */
   classOf(vector: ArrayLike<number>): number {
     const seen = this.#seen(vector);
     let [best, most] = [this.#middles[0][0], Number.NEGATIVE_INFINITY];
@@ -77,7 +73,7 @@ function dot(a: Float64Array, b: Float64Array): number {
   return sum;
 }
 
-/** Only directions have a meaning. */
+/** Scales a vector to unit length. */
 export function unit(vector: Float64Array): Float64Array {
   const length = Math.sqrt(dot(vector, vector));
   return length === 0 ? vector : vector.map((component) => component / length);

@@ -1,6 +1,6 @@
 /**
- * What is asked and answered, as V-Frames in datagrams. A question is a stream of Ask frames: one, unless its vector is too long. Each
- * tells by its number how many follow. An answer is a Think frame of the same stream.
+ * Questions and answers as V-Frames in datagrams. A question is one or more Ask frames, whose sequence number counts the frames remaining.
+ * The answer is a Think frame on the same stream.
  */
 import { unless } from "../../../base/errors.ts";
 import type { Address } from "../../../host.ts";
@@ -12,21 +12,20 @@ import { MODALITY, UINT32_MAX } from "../vframe/layout.ts";
 import { ask, type Message, readMessage, think } from "../vframe/message.ts";
 import { byteSlice } from "../vframe/tensor.ts";
 
-/** Bytes of a question in one frame: with its headers it fits the 1280 bytes of an IPv6 packet. Own choice. */
+/** Our choice: query bytes per frame, to fit a 1280-byte IPv6 packet with headers. */
 const PART_BYTES = 1024;
 
-/** A question on its way. */
 export type Question = {
-  /** From where it came, and where its answer goes. */
+  /** The sender, to which the answer returns. */
   readonly from: Address;
   readonly stream: number;
-  /** Who asks, and when; "" where it was passed on. */
+  /** Timestamp and origin; "" if forwarded by the gateway. */
   readonly about: string;
   /** A packed vector, or a text. */
   readonly query: Uint8Array;
 };
 
-/** Who asked, and when: as {@link identityOf} writes it. */
+/** Parses a question's origin and timestamp, as written by {@link identityOf}. */
 export function askerOf({ about }: Pick<Question, "about">): { readonly name: string; readonly timestampMs: number } {
   const slash = about.indexOf("/");
   return { name: about.slice(slash + 1), timestampMs: Number(about.slice(0, slash)) };
@@ -44,14 +43,20 @@ export function questionFrames({ stream, about, query }: Omit<Question, "from">)
   );
 }
 
-/** @param bytes how long answers are; at least the two that its number takes */
+/**
+ * Encodes an answer.
+ * @param bytes answer length; at least 2, for its index
+ */
 export function answerFrame(stream: number, answer: number, bytes: number): Uint8Array {
   const content = new Uint8Array(bytes);
   new DataView(content.buffer).setUint16(0, answer, true);
   return framed(think(byteSlice(content)), stream);
 }
 
-/** @param left how many frames of the stream follow */
+/**
+ * Encodes a message as a V-Frame.
+ * @param left frames that follow in the stream
+ */
 export function framed(message: Message, stream = 0, left = 0): Uint8Array {
   const streamId = stream & UINT32_MAX;
   return encodeFrame({
@@ -63,7 +68,7 @@ export function framed(message: Message, stream = 0, left = 0): Uint8Array {
   });
 }
 
-/** What a datagram says, or `undefined` where it is no frame of ours. */
+/** Decodes a datagram; `undefined` if malformed. */
 export function readDatagram(datagram: Uint8Array) {
   return unless([FrameError], () => {
     const frame = decodeFrame(datagram);
@@ -71,14 +76,14 @@ export function readDatagram(datagram: Uint8Array) {
   });
 }
 
-/** The answer in a Think frame; NaN where it holds none. */
+/** The answer index in a Think frame; NaN if absent. */
 export function answerIn({ slices: [{ payload }] }: DecodedFrame): number {
   return payload.length < 2 ? Number.NaN : payload[0] + 256 * payload[1];
 }
 
-/** Puts the frames of questions together. A question that misses one is forgotten with the next of the same node. */
+/** Reassembles questions. An incomplete one is discarded when its sender starts another. */
 export class QuestionParts {
-  /** Frames that are still to come, and what came before, by sender. */
+  /** Remaining frame count and partial question, by sender. */
   readonly #begun: Map<Address, { readonly left: number; readonly question: Question }>;
 
   constructor(state: QuestionPartsState = []) {

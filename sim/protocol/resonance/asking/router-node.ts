@@ -1,4 +1,4 @@
-/** The gateway: it passes each question to who should answer, and the answer back to who asked. */
+/** The gateway of a question-answering network: routes each question to specialists and returns the answer. */
 import type { Address, Host, PlainData } from "../../../host.ts";
 import { FrameNode } from "../../mesh/frame-node.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
@@ -17,18 +17,18 @@ import {
 } from "./question-frames.ts";
 
 const CHOICE_WORK = 1;
-/** A question that a specialist is thinking about. */
+/** A question awaiting a specialist's answer. */
 type Awaited = {
-  /** In which the next answer comes. */
+  /** Stream ID of the expected answer. */
   readonly stream: number;
   readonly question: Question;
-  /** All who may be asked. They are asked one after the other, so that their answers do not collide. */
+  /** Candidates, asked in turn so that their answers do not collide. */
   readonly specialists: readonly Address[];
-  /** Of the first of them. */
+  /** Answers received so far, in that order. */
   readonly answers: readonly number[];
 };
 
-/** When a node asked last, and how often it has. */
+/** A node's latest question time and question count. */
 type Latest = { readonly timestampMs: number; readonly questions: number };
 
 export type RouterState = {
@@ -43,11 +43,11 @@ export type RouterState = {
 export class RouterNode extends FrameNode {
   readonly #host: Host;
   readonly #network: AskingNetwork;
-  /** Where specialists are, by their places. */
+  /** Addresses by specialist index. */
   readonly #specialists: Map<number, Address>;
-  /** By who asks: what is not newer is a copy. */
+  /** By asker, for duplicate detection. */
   readonly #latest: Map<string, Latest>;
-  /** By who asks. A new question takes the place of one whose answer was lost. */
+  /** By asker. A new question replaces one whose answer was lost. */
   readonly #awaited: Map<string, Awaited>;
   readonly #parts: QuestionParts;
   readonly #waiting: WaitingQuestions;
@@ -107,7 +107,7 @@ export class RouterNode extends FrameNode {
     };
   }
 
-  /** A specialist is there, or a node has answered its own question. */
+  /** Handles a specialist's announcement or a locally computed answer. */
   #hearSync({ specialist, answer, about }: JsonObject, from: Address): void {
     if (answer === undefined) {
       this.#specialists.set(Number(specialist), from);
@@ -119,7 +119,7 @@ export class RouterNode extends FrameNode {
     if (this.#isNew(question)) this.#waiting.add(question);
   }
 
-  /** Notes where it is a copy. */
+  /** Counts duplicates. */
   #isNew(question: Pick<Question, "about">): boolean {
     const { name, timestampMs } = askerOf(question);
     const latest = this.#latest.get(name) ?? { timestampMs: 0, questions: 0 };
@@ -156,7 +156,7 @@ export class RouterNode extends FrameNode {
       this.#host.sendDatagram?.(frame, specialists[answers.length]);
   }
 
-  /** An answer counts once more than half agree. Where all were asked and they do not, the first of those that most gave does. */
+  /** Decides on a majority, or else on the first plurality once all have answered. */
   #hearAnswer(stream: number, answer: number): void {
     const awaited = [...this.#awaited.values()].find((one) => one.stream === stream);
     if (awaited === undefined || Number.isNaN(answer)) return;
@@ -170,7 +170,7 @@ export class RouterNode extends FrameNode {
     else this.#askNext(question, specialists, answers);
   }
 
-  /** The answer is known here, and goes on to who asked. */
+  /** Records the answer and returns it to the asker. */
   #conclude(question: Question, answer: number): void {
     this.#deliver(question, answer);
     this.#host.sendDatagram?.(answerFrame(question.stream, answer, this.#network.answerBytes), question.from);

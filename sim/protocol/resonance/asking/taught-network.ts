@@ -1,4 +1,4 @@
-/** What nodes of a network know after their lessons, and who is asked. */
+/** Trains the models of a question-answering network and builds its query routing, by vector or by keyword. */
 
 import type { Encoder } from "../../../base/encoder.ts";
 import { unless } from "../../../base/errors.ts";
@@ -10,18 +10,18 @@ import { Keywords } from "./keywords.ts";
 import { critiqueOf, type Learning } from "./learner.ts";
 import { LearntModel } from "./learnt-model.ts";
 
-/** What they are taught, and how they ask. */
+/** Training data and settings. */
 export interface Taught {
-  /** Who answers: see the setting of this name. */
+  /** The `who` setting. */
   readonly who: "most-alike" | "keywords" | "all" | "gateway";
   readonly specialists: readonly string[];
-  /** Numbers that a model keeps. */
+  /** Model capacity, in weights. */
   readonly weights: number;
   readonly encoder: Encoder;
   readonly packing: Packing;
   readonly texts: TextTable;
   readonly lessons: readonly Lesson[];
-  /** `undefined`: nodes go on asking. */
+  /** `undefined` if nodes do not learn. */
   readonly learning: Learning | undefined;
   readonly answerBytes: number;
 }
@@ -29,7 +29,10 @@ export interface Taught {
 export const NO_WORK: Work = { operations: 0, bytes: 0 };
 const UNLIMITED = Number.POSITIVE_INFINITY;
 
-/** @throws VectorError where the packing cannot carry what the encoder gives; RangeError where models have too little room */
+/**
+ * Trains the models and builds the shared configuration.
+ * @throws VectorError if the packing cannot carry the encoder's output; RangeError if models are too small
+ */
 export function taughtNetwork(taught: Taught): AskingNetwork {
   const { specialists, lessons, answerBytes } = taught;
   const models = modelsOf(taught);
@@ -47,7 +50,7 @@ export function taughtNetwork(taught: Taught): AskingNetwork {
 function modelsOf(taught: Taught): readonly LearntModel[] {
   const { who, specialists, lessons, learning } = taught;
   const isOfAll = who === "all" || who === "gateway";
-  // Who teaches knows all components; who learns has a model of the size that is set.
+  // A teaching gateway uses all components; the size limit applies to the learners.
   const weights = learning === undefined ? taught.weights : UNLIMITED;
   return Array.from({ length: Math.max(1, specialists.length) }, (_, part) => {
     const own = lessons.filter(({ topic }) => isOfAll || topic === part);
@@ -66,7 +69,7 @@ function correctionsBy(model: LearntModel, learning: Learning | undefined): Aski
   };
 }
 
-/** How questions travel, and who gets them. */
+/** Query encoding and specialist selection. */
 type Asking = Pick<AskingNetwork, "queryOf" | "vectorOf" | "readingWork" | "choiceWork" | "chosenFor">;
 
 function byVectors(taught: Taught): Asking {
@@ -89,7 +92,7 @@ function byVectors(taught: Taught): Asking {
   };
 }
 
-/** The text itself travels; who answers encodes it. */
+/** The query is the text itself, which the answering node encodes. */
 function byKeywords(taught: Taught): Asking {
   const { encoder, texts, lessons } = taught;
   const keywords = new Keywords(lessons.map(({ text, topic }) => ({ text: texts.textOf(text), topic })));
@@ -101,13 +104,13 @@ function byKeywords(taught: Taught): Asking {
       return text === undefined ? undefined : vectorAt(taught, text);
     },
     readingWork: encoder.work,
-    // A look-up for each word is nothing beside the frames that the gateway handles.
+    // A lookup per word is negligible beside frame handling.
     choiceWork: NO_WORK,
     chosenFor: (query) => [keywords.topicOf(fromUtf8.decode(query))],
   };
 }
 
-/** A text's vector as who receives it has it. */
+/** A text's vector after packing and unpacking. */
 function vectorAt({ encoder, packing }: Taught, text: number): ArrayLike<number> {
   return packing.decode(packing.encode(encoder.encode(text, 0).components), encoder.dimensions);
 }

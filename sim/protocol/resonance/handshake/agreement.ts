@@ -1,29 +1,31 @@
-/** The agreement of a completed handshake. */
+/** The result of a completed handshake, its session salt, and the check of data frames against it. */
 import { hexToBytes } from "@noble/hashes/utils.js";
 import type { Capabilities, Terms } from "./capabilities.ts";
 import { SALT_DIGITS } from "./documents.ts";
 
-/** As plain data. */
 export type Agreement = {
   readonly terms: Terms;
-  /** What the other side said of itself. */
+  /** The peer's capabilities. */
   readonly peer: Capabilities;
-  /** Both salts, that of the one who asked first; null where the other side gives none, as the published programs. */
+  /** Both salts, the initiator's first; null if the peer sends none, like the published programs. */
   readonly session: string | null;
 };
 
-/** The 12 bytes that sealing is salted with. @throws RangeError where the session has none */
+/**
+ * The session's 12-byte encryption salt.
+ * @throws RangeError if it has none
+ */
 export function saltOf({ session }: Agreement): Uint8Array {
   if (session === null) throw new RangeError("A session without salts seals nothing.");
   return hexToBytes(session);
 }
 
-/** The part that the one who asked contributed. */
+/** The initiator's half of a session's salt. */
 export function initiatorSalt(session: string): string {
   return session.slice(0, SALT_DIGITS);
 }
 
-/** The part that the one who answered contributed. */
+/** The responder's half of a session's salt. */
 export function responderSalt(session: string): string {
   return session.slice(SALT_DIGITS);
 }
@@ -31,7 +33,10 @@ export function responderSalt(session: string): string {
 const BYTE_VALUES = 256;
 const HEX_DIGITS = 2;
 
-/** Six bytes of salt. @param random draws in [0, 1) */
+/**
+ * Draws six bytes of salt, in hexadecimal.
+ * @param random uniform in [0, 1)
+ */
 export function drawSalt(random: () => number): string {
   let salt = "";
   while (salt.length < SALT_DIGITS)

@@ -1,67 +1,66 @@
-/** Capabilities of a node, and the agreement of two nodes. */
+/** Node capabilities and the negotiation of session terms. */
 import { hex } from "../vframe/frame-error.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 
-/** Best first. Those that frames here can be, beside "none". */
+/** Supported algorithms other than "none", in order of preference. */
 export const COMPRESSIONS = ["zstd"] as const;
 export const CIPHERS = ["xchacha20poly1305"] as const;
 export const DTYPE_WORDS = ["f16", "i8", "q4", "sparse"] as const;
 
-/** As plain data. */
 export type Capabilities = {
-  /** Versions of the protocol that it speaks. */
+  /** Supported protocol versions. */
   readonly protocols: readonly number[];
-  /** Components of its vectors. */
+  /** Vector dimensions. */
   readonly dModel: number;
   readonly spaceId: string;
   readonly spaceHash32: number;
-  /** Best first; none where it is empty. */
+  /** In order of preference; empty for none. */
   readonly compress: readonly string[];
   readonly crypto: readonly string[];
-  /** Whether it takes part in no session that is not sealed. Not said aloud: it shows by what is refused. */
+  /** Refuses unencrypted sessions. Not advertised. */
   readonly sealedOnly?: boolean;
   readonly critique: boolean;
   readonly dtypes: readonly string[];
   /** Whether it can align its space with another. */
   readonly align: boolean;
-  /** Fields whose names begin with `x-`, as they came. */
+  /** `x-` fields, preserved as received. */
   readonly extensions?: JsonObject;
-  /** Likewise, of what it `supports`. */
+  /** The same within `supports`. */
   readonly supportExtensions?: JsonObject;
 };
 
-/** The hash of a space that a peer does not name: then it is the one that it was asked for. */
+/** Space hash of a peer that names none, and so accepts the proposed space. */
 export const UNSAID_SPACE = -1;
 
-/** A space in words. Its hash too: two spaces can share name and dimensions. */
+/** Formats a space with its hash, since two spaces can share name and dimensions. */
 export function spaceName({ spaceId, dModel, spaceHash32 }: Capabilities): string {
   return `${spaceId} (${dModel} dimensions, hash ${hex(spaceHash32, 4)})`;
 }
 
-/** What both sides of a session hold to. */
+/** The negotiated terms of a session. */
 export type Terms = {
   readonly protocol: number;
   readonly compress: "zstd" | "none";
   readonly crypto: "xchacha20poly1305" | "none";
   readonly critique: boolean;
   readonly dtypes: readonly string[];
-  /** The spaces differ, and are to be aligned before vectors are exchanged. */
+  /** The spaces differ and must be aligned before vectors are exchanged. */
   readonly align: boolean;
 };
 
-/** Why there are no terms. */
+/** Why negotiation failed. */
 export interface Refusal {
   readonly code: string;
   readonly message: string;
-  /** Where spaces differ: that of who refuses, and that of who is refused, by their names. */
+  /** For a space mismatch, the refusing side's space and the peer's. */
   readonly expected: string | number;
   readonly got: string | number;
 }
 
 /**
- * The terms that one who was asked (`own`) offers the one who asks. What only one of them can is left out; only another
- * protocol, another space that nobody can align, or the open, where one side insists on a seal, is refused.
- * @param isSalted whether the one who asks contributed salt: without it nothing can be sealed
+ * Computes the terms that the responder (`own`) offers. Features that only one side has are dropped. Refuses only without a common version,
+ * for unalignable spaces, or if required encryption is unavailable.
+ * @param isSalted whether the initiator sent salt, which encryption needs
  */
 export function negotiate(own: Capabilities, theirs: Capabilities, isSalted: boolean): Terms | Refusal {
   const common = own.protocols.filter((version) => theirs.protocols.includes(version));
@@ -86,7 +85,7 @@ export function negotiate(own: Capabilities, theirs: Capabilities, isSalted: boo
   };
 }
 
-/** Spaces that nobody can align; nothing can either where their vectors differ in length. */
+/** The refusal for spaces that cannot be aligned, e.g. of different dimensions. */
 export function spaceMismatch(own: Capabilities, theirs: Capabilities): Refusal {
   return {
     code: "SPACE_MISMATCH",
@@ -96,7 +95,7 @@ export function spaceMismatch(own: Capabilities, theirs: Capabilities): Refusal 
   };
 }
 
-/** Whoever could strip an offer of its ciphers could else read what was meant to be sealed. */
+/** Prevents a downgrade by an attacker who strips the ciphers from an offer. */
 function sealRequired(own: Capabilities, theirs: Capabilities): Refusal {
   return {
     code: "SEAL_REQUIRED",

@@ -1,23 +1,22 @@
 /**
- * The handshake's documents, which Sync frames carry.
- *
- * Published: `ping` → `capability` or `error`. The ping's lists, both salts and `ready` are additions, which a peer that does
- * not know them ignores. Unknown fields are ignored, those that begin with `x-` are kept.
+ * The handshake's JSON messages, carried in Sync frames.
+ * The published exchange is `ping` → `capability` or `error`. The ping's lists, both salts and `ready` are backward-compatible additions.
+ * Unknown fields are ignored, except that `x-` fields are preserved.
  */
 import type { Json, JsonObject } from "../vframe/json-slice.ts";
 import { type Capabilities, type Refusal, type Terms, UNSAID_SPACE } from "./capabilities.ts";
 import { HandshakeError } from "./handshake-error.ts";
 
-/** What each side contributes to the session's salt: 6 bytes as hexadecimal digits. */
+/** Each side's share of the session salt: 6 bytes in hexadecimal. */
 export const SALT_DIGITS = 12;
 const UINT32_MAX = 0xffff_ffff;
-/** The only version that a ping without a list can mean. */
+/** The version implied by a ping without a list. */
 const FIRST_PROTOCOL = 1;
-/** Longest texts and lists that are read: own choice, far above what is in use. */
+/** Our choice: limits on texts and lists, far above actual use. */
 const TEXT_MAX = 256;
 const LIST_MAX = 64;
 
-/** What data, or a `ready`, of a session is answered with that is not known. */
+/** The reply to data or `ready` for an unknown session. */
 export const UNKNOWN_SESSION: Refusal = {
   code: "NO_SESSION",
   message: "No such session; begin with a ping.",
@@ -31,7 +30,7 @@ export type HandshakeDocument =
       readonly kind: "capability";
       readonly offer: Capabilities;
       readonly terms: Terms;
-      /** What each side contributed, where it did. */
+      /** The initiator's and the responder's salt, if sent. */
       readonly echo: string | undefined;
       readonly salt: string | undefined;
     }
@@ -43,7 +42,10 @@ export function pingDocument(offer: Capabilities, salt: string, timestampS: numb
   return { method: "ping", ts: timestampS, v: 1, protos: offer.protocols, ...offerFields(offer), salt };
 }
 
-/** @param salts those of the ping that it answers, and of its sender */
+/**
+ * Builds the reply to a ping.
+ * @param salts the ping's and the responder's
+ */
 export function capabilityDocument(
   own: Capabilities,
   terms: Terms,
@@ -61,12 +63,18 @@ export function capabilityDocument(
   return { method: "capability", v: 1, agreed_proto: protocol, ...offerFields(agreed), ...salts };
 }
 
-/** @param session the salts of both sides, the one who asked first */
+/**
+ * Builds the initiator's confirmation.
+ * @param session both salts, the initiator's first
+ */
 export function readyDocument(session: string): JsonObject {
   return { method: "ready", session };
 }
 
-/** @param echo the salt of the ping that it answers, where it answers one */
+/**
+ * Builds an error message.
+ * @param echo the salt of the ping that it answers, if any
+ */
 export function errorDocument({ code, message, expected, got }: Refusal, echo?: string): JsonObject {
   return { method: "error", code, message, expected, got, ...(echo !== undefined && { echo }) };
 }
@@ -95,7 +103,7 @@ function offerFields({
 }
 
 /**
- * The handshake's message in a document; undefined where it is about something else.
+ * Parses a handshake message; `undefined` for any other document.
  * @throws HandshakeError and nothing else
  */
 export function readHandshake(document: JsonObject): HandshakeDocument | undefined {
@@ -113,7 +121,7 @@ export function readHandshake(document: JsonObject): HandshakeDocument | undefin
   }
 }
 
-/** The published ping says nothing about its sender. */
+/** The published ping carries no capabilities. */
 function readPingOffer(document: JsonObject): Capabilities | undefined {
   if (document.d_model === undefined) return undefined;
   const protocols = document.protos === undefined ? [FIRST_PROTOCOL] : numbers(document.protos);
@@ -143,7 +151,7 @@ function readOffer(document: JsonObject, protocols: readonly number[]): Capabili
   return {
     protocols,
     dModel: uint32(document, "d_model"),
-    // A reduced set of capabilities does not repeat the space.
+    // A reduced capability set omits the space.
     spaceId: document.embedding_space_id === undefined ? "" : text(document, "embedding_space_id"),
     spaceHash32: document.space_hash32 === undefined ? UNSAID_SPACE : uint32(document, "space_hash32"),
     compress: words(document.compress ?? [], "compress"),
@@ -170,7 +178,7 @@ function readRefusal(document: JsonObject): Refusal {
   };
 }
 
-/** A number as it is, anything else in words that are not too many; an object's own `toString` is not asked. */
+/** Keeps numbers and truncates anything else to text, without calling an object's `toString`. */
 function shown(value: Json | undefined): string | number {
   if (typeof value === "number") return value;
   const words = typeof value === "string" ? value : (JSON.stringify(value) ?? "");

@@ -3,12 +3,12 @@ import type { Frame } from "../vframe/frame.ts";
 import { TYPE } from "../vframe/layout.ts";
 import type { Agreement } from "./agreement.ts";
 
-/** Control is never held back: it must be able to say what is wrong. */
+/** Control frames always pass, so that errors can be reported. */
 export type Passage = "control" | "data" | "no-session" | "wrong-space";
 
 /**
- * Whether a frame from the other side may be read.
- * @param agreement undefined where there is none yet
+ * Classifies a peer's frame. Data needs an agreed session and the agreed space.
+ * @param agreement `undefined` before the handshake completes
  */
 export function passageOf(
   { type, spaceHash32 }: Pick<Frame, "type" | "spaceHash32">,

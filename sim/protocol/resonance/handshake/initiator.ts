@@ -1,28 +1,26 @@
 /**
- * The side of a handshake that asks. It repeats its ping, ever more slowly, until it is answered or gives up; once it holds
- * an offer that it can keep, it says `ready` and is agreed. The other side is agreed when it hears that. Where `ready` is
- * lost, the other side refuses the first data and asks again: no side ever takes data on terms that the other does not hold.
+ * Initiator side of the handshake. It retransmits its ping with exponential back-off, and sends `ready` on an acceptable offer. The
+ * responder is established when that arrives. If `ready` is lost, the responder rejects the first data and repeats its offer, so data is
+ * never accepted under mismatched terms.
  */
 import { type Agreement, drawSalt } from "./agreement.ts";
 import { type Capabilities, negotiate, spaceMismatch, spaceName, type Terms, UNSAID_SPACE } from "./capabilities.ts";
 import { errorDocument, type HandshakeDocument, pingDocument, readyDocument, UNKNOWN_SESSION } from "./documents.ts";
 import type { HandshakePort } from "./port.ts";
 
-/** The first wait for an answer, doubled with each ping, µs; as RFC 6298 §2 does for TCP. */
+/** Initial timeout, µs; doubles with each ping, as in RFC 6298 §2. */
 export const FIRST_WAIT_US = 1_000_000;
-/** Pings of one handshake, which then lasts 63 s: own choice. */
+/** Our choice: pings per handshake, 63 s in all. */
 export const PINGS_MAX = 6;
 const US_PER_S = 1_000_000;
 
-/** Why a handshake came to nothing. */
 export type HandshakeFailure =
   | "timed-out" // no answer to any ping
-  | "refused" // by an error of the other side: see its code
-  | "space-mismatch" // the other's space is another, and one of the two cannot align
+  | "refused" // the peer sent an error; see its code
+  | "space-mismatch" // the spaces differ and one side cannot align
   | "bad-offer" // terms that this side never offered
-  | "session-lost"; // the other side has forgotten the session
+  | "session-lost"; // the peer has lost the session
 
-/** As plain data. */
 export type InitiatorState =
   | { readonly phase: "idle" }
   | { readonly phase: "asking"; readonly salt: string; readonly pings: number }
@@ -34,7 +32,7 @@ export class Initiator {
   readonly #own: Capabilities;
   #state: InitiatorState;
 
-  /** @param state what {@link state} gave before; where it was asking, {@link resume} goes on */
+  /** @param state a saved {@link state}; call {@link resume} after restoring */
   constructor(port: HandshakePort, own: Capabilities, state: InitiatorState = { phase: "idle" }) {
     this.#port = port;
     this.#own = own;
@@ -49,18 +47,17 @@ export class Initiator {
     return this.#state.phase === "agreed" ? this.#state.agreement : undefined;
   }
 
-  /** Begins a handshake with a salt of its own, whatever was before. */
+  /** Starts a new handshake with a fresh salt. */
   begin(): void {
     this.#state = { phase: "asking", salt: drawSalt(() => this.#port.random()), pings: 0 };
     this.#ping();
   }
 
-  /** After a restart: waits again for the answer. */
+  /** Re-arms the timeout after a restart. */
   resume(): void {
     if (this.#state.phase === "asking") this.#port.setTimer(FIRST_WAIT_US);
   }
 
-  /** Nobody has answered in time. */
   onTimer(): void {
     if (this.#state.phase !== "asking") return;
     if (this.#state.pings < PINGS_MAX) this.#ping();
@@ -72,7 +69,7 @@ export class Initiator {
     else if (document.kind === "error") this.#hearError(document);
   }
 
-  /** Data came, and there is no agreement: says so. */
+  /** Reports that data arrived without a session. */
   dataCame(): void {
     this.#port.send(errorDocument(UNKNOWN_SESSION));
   }
@@ -90,9 +87,9 @@ export class Initiator {
   #hearOffer(answer: HandshakeDocument & { readonly kind: "capability" }): void {
     const { echo, salt } = answer;
     const { phase } = this.#state;
-    // Whatever offer that is, the other side had better know which session holds.
+    // Already established: confirm the current session, whatever the offer.
     if (phase === "agreed") this.#sayReady();
-    // An answer to an earlier handshake says nothing about this one.
+    // Ignore answers to an earlier handshake.
     if (phase !== "asking" || (echo !== undefined && echo !== this.#state.salt)) return;
     const session = echo === undefined || salt === undefined ? null : `${echo}${salt}`;
     this.#port.cancelTimer();
@@ -106,7 +103,7 @@ export class Initiator {
     }
   }
 
-  /** The published programs name all that they can, not what was agreed: what both can holds. */
+  /** The published programs reply with all their capabilities, so intersect them here. */
   #termsWith(offer: Capabilities): Terms | undefined {
     const terms = negotiate(this.#own, offer, false);
     return "code" in terms ? undefined : terms;
@@ -130,7 +127,7 @@ export class Initiator {
     } else if (refusal.code === UNKNOWN_SESSION.code) this.#hearNoSession(echo);
   }
 
-  /** Said of data it may be an old story: the other side must say it of this session. */
+  /** An error without echo may be stale: resend `ready` to get one for this session. */
   #hearNoSession(echo: string | undefined): void {
     if (this.#state.phase !== "agreed") return;
     if (echo === undefined && this.#state.agreement.session !== null) this.#sayReady();
@@ -149,7 +146,7 @@ function withSpace(offer: Capabilities, { spaceHash32, spaceId }: Capabilities):
   return offer.spaceHash32 === UNSAID_SPACE ? { ...offer, spaceHash32, spaceId } : offer;
 }
 
-/** What keeps this side from holding to an offer. */
+/** Why an offer is unacceptable, if it is. */
 function faultOf(
   own: Capabilities,
   offer: Capabilities,

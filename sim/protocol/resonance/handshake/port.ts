@@ -1,4 +1,4 @@
-/** What a side of a handshake acts through: a part of the host, as one conversation sees it. */
+/** The I/O interface of one side of a handshake. */
 import type { Address, Host } from "../../../host.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
 
@@ -7,28 +7,28 @@ export interface HandshakePort {
   clockUs(): number;
   /** A draw in [0, 1). */
   random(): number;
-  /** Sends a document to the other side; it may be lost, doubled or overtaken. */
+  /** Sends a document to the peer; it may be lost, duplicated or reordered. */
   send(document: JsonObject): void;
-  /** (Re)starts the conversation's one timer. */
+  /** (Re)starts the handshake's only timer. */
   setTimer(delayUs: number): void;
   cancelTimer(): void;
-  /** The other side lives in another embedding space, and nobody can align the two. Both are given by name. */
+  /** Reports unalignable embedding spaces, by name. */
   spacesDiffer?(theirs: string, own: string): void;
 }
 
-/** A host whose node people watch. */
+/** A host that can show messages to the user. */
 export interface WatchedHost extends Host {
-  /** Tells them something about a neighbour, in words that follow its name. */
+  /** Shows a message about a neighbour; the text follows its name. */
   tell?(about: Address, words: string): void;
 }
 
-/** Notes that a neighbour lives in another embedding space, and tells people. */
+/** Counts a space mismatch with a neighbour and shows it to the user. */
 export function noteOtherSpace(host: WatchedHost, peer: Address | undefined, theirs: string, own: string): void {
   host.note("space-mismatch");
   if (peer !== undefined) host.tell?.(peer, otherSpace(theirs, host.name, own));
 }
 
-/** Words that follow the name of who lives in another space. */
+/** The mismatch message, to follow the neighbour's name. */
 export function otherSpace(theirs: string, ownName: string, own: string): string {
   return `has the embedding space ${theirs}, ${ownName} has ${own}: nothing is exchanged`;
 }

@@ -1,21 +1,19 @@
 /**
- * The side of a handshake that answers. An offer is not yet an agreement: it becomes one when the other side says `ready`, or,
- * where that side gives no salt (the published programs do not), with its first data. A ping suspends the agreement before:
- * the other side may have forgotten it. Where the ping only came late, `ready` of that agreement brings it back.
+ * Responder side of the handshake. An offer becomes an agreement on `ready` or, for peers without salt (the published programs), on their
+ * first data. A new ping suspends the current agreement, since the peer may have lost it; if the ping was merely late, `ready` restores it.
  */
 import { type Agreement, drawSalt, initiatorSalt, responderSalt } from "./agreement.ts";
 import { type Capabilities, negotiate, spaceName } from "./capabilities.ts";
 import { capabilityDocument, errorDocument, type HandshakeDocument, UNKNOWN_SESSION } from "./documents.ts";
 import type { HandshakePort } from "./port.ts";
 
-/** An offer that nobody takes lapses: own choice, above all the waits of one who asks. */
+/** Our choice: longer than all of the initiator's timeouts together. */
 export const OFFER_LASTS_US = 120_000_000;
 
-/** As plain data. */
 export type ResponderState = {
   readonly offered: { readonly agreement: Agreement; readonly untilUs: number } | null;
   readonly agreed: Agreement | null;
-  /** Agreed before the other side asked anew. */
+  /** The agreement in force before the latest ping. */
   readonly suspended: Agreement | null;
 };
 
@@ -28,7 +26,7 @@ export class Responder {
   readonly #own: Capabilities;
   #state: ResponderState;
 
-  /** @param state what {@link state} gave before */
+  /** @param state a saved {@link state} to restore */
   constructor(port: Omit<HandshakePort, "setTimer" | "cancelTimer">, own: Capabilities, state = NOTHING) {
     this.#port = port;
     this.#own = own;
@@ -50,8 +48,8 @@ export class Responder {
   }
 
   /**
-   * Data came, and there is no agreement: says what is missing.
-   * @returns whether the data itself is what was missing, so that there is an agreement now
+   * Handles data without an agreement: sends an error or repeats the offer.
+   * @returns whether the data itself established the agreement
    */
   dataCame(): boolean {
     const offered = this.#validOffer();
@@ -64,12 +62,12 @@ export class Responder {
   #hearPing({ offer, salt: theirSalt }: Heard<"ping">): void {
     const { offered, agreed, suspended } = this.#state;
     const isSame = (known: Agreement | undefined) => theirSalt !== undefined && known?.session?.startsWith(theirSalt);
-    // Pings are repeated, and each handshake is answered in one way only.
+    // A retransmitted ping gets the same answer.
     if (agreed !== null && isSame(agreed)) this.#offer(agreed);
     else if (offered !== null && isSame(offered.agreement)) this.#renew(offered.agreement);
     else {
       this.#state = { offered: null, agreed: null, suspended: agreed ?? suspended };
-      // The published ping says nothing: its sender will see by the answer whether the spaces differ.
+      // The published ping has no capabilities; its sender checks the space in the answer.
       const peer = offer ?? { ...this.#own, crypto: [] };
       const terms = negotiate(this.#own, peer, theirSalt !== undefined);
       if ("code" in terms) {
@@ -105,7 +103,7 @@ export class Responder {
     else this.#port.send(errorDocument(UNKNOWN_SESSION, initiatorSalt(session)));
   }
 
-  /** The other side has forgotten the session, or cannot hold to the offer. */
+  /** The peer has lost the session or rejects the offer. */
   #hearError({ refusal }: Heard<"error">): void {
     const { offered, agreed, suspended } = this.#state;
     if (refusal.code === UNKNOWN_SESSION.code) this.#state = { offered, agreed: null, suspended: agreed ?? suspended };

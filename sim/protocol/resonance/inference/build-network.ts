@@ -10,17 +10,17 @@ import type { InferenceSettings } from "./settings.ts";
 import { stateBytesOf } from "./state-bytes.ts";
 import type { Share } from "./token-work.ts";
 
-/** From how many times the computing time on a token counts as lost, and how long messages may take beside: own choice. */
+/** Our choice: a token times out after this multiple of the compute time, plus a network allowance. */
 const PATIENCE = { times: 10, networkUs: 60e6 } as const;
 
-/** The model, with the figures of its shape. */
+/** The named or user-defined model. */
 export function modelOf({ model }: InferenceSettings): LanguageModel {
   return typeof model === "string" ? languageModels[model] : { ...model, name: "this model", source: "the scenario" };
 }
 
 /**
- * The machines that take part, the first one alone where it computes everything.
- * @throws ProtocolSettingError for a name twice
+ * The participating machines; only the first for `one-machine`.
+ * @throws ProtocolSettingError for a duplicate name
  */
 export function machinesOf(settings: InferenceSettings, { machines }: ProtocolContext): readonly Machine[] {
   const { machines: names, split } = settings;
@@ -36,7 +36,10 @@ export function machinesOf(settings: InferenceSettings, { machines }: ProtocolCo
   return [...all].sort((one, other) => timeUs(other) - timeUs(one));
 }
 
-/** What each machine computes. @throws ProtocolSettingError where that cannot be */
+/**
+ * Splits the model among the machines.
+ * @throws ProtocolSettingError if the split is impossible
+ */
 function sharesOf(
   settings: InferenceSettings,
   model: LanguageModel,
@@ -69,7 +72,7 @@ function sharesOf(
   return cut.map((own, place) => ({ layers: own, part: 1, output: place === cut.length - 1 ? 1 : 0 }));
 }
 
-/** @throws ProtocolSettingError where heads of keys cannot be shared out */
+/** @throws ProtocolSettingError unless the machine count divides the KV heads */
 function checkHeads({ name, keyHeads }: LanguageModel, machines: number): void {
   if (keyHeads % machines === 0) return;
   const able = Array.from({ length: keyHeads }, (_, i) => i + 1).filter((one) => keyHeads % one === 0);
@@ -80,7 +83,10 @@ function checkHeads({ name, keyHeads }: LanguageModel, machines: number): void {
   );
 }
 
-/** @throws ProtocolSettingError where settings do not go together */
+/**
+ * Builds the cluster configuration from the settings.
+ * @throws ProtocolSettingError for inconsistent settings
+ */
 export function inferenceNetwork(settings: InferenceSettings, context: ProtocolContext): InferenceNetwork {
   const model = modelOf(settings);
   const machines = machinesOf(settings, context);

@@ -1,13 +1,13 @@
-/** The conversations that a cluster has at a time, as the machine sees them that asks and writes. */
+/** Tracks a cluster's concurrent conversations at the first machine, which issues prompts and emits tokens. */
 import type { Host } from "../../../host.ts";
 import type { Step } from "./message.ts";
 import type { InferenceNetwork } from "./network.ts";
 
-/** Of one group of conversations, as plain data. */
+/** State of one batch of conversations. */
 export type ConversationState = {
   readonly question: number;
   readonly written: number;
-  /** When the last token came, or the question was asked: µs of the local clock. */
+  /** Local time of the last token or prompt, µs. */
   readonly sinceUs: number;
 };
 
@@ -27,26 +27,28 @@ export class Conversations {
     return this.#states;
   }
 
-  /** Each of a group asks. */
+  /** Starts a new prompt for each user of a group. */
   ask(group: number): Step {
     const question = this.#states[group]!.question + 1;
     this.#states[group] = { question, written: 0, sinceUs: this.#host.clockUs() };
     return { group, question, written: 0 };
   }
 
-  /** The token did not come: what is under way is forgotten. */
+  /** Abandons the current answer after a timeout and asks again. */
   giveUp(group: number): Step {
     this.#host.note("given-up", this.#waitedUs(group));
     return this.ask(group);
   }
 
-  /** Whether a step is the one that is waited for. */
   isAwaited({ group, question, written }: Step): boolean {
     const state = this.#states[group];
     return state?.question === question && state.written === written;
   }
 
-  /** The next token of each in a group is there. @returns the next step: of the same answer, or of another question */
+  /**
+   * Records the next token for each user of a group.
+   * @returns the next step, of this answer or of a new prompt
+   */
   write(group: number): Step {
     const { question, written } = this.#states[group]!;
     const waitedUs = this.#waitedUs(group);

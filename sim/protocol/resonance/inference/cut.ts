@@ -1,28 +1,27 @@
-/** Where a model is cut: how many of its layers each machine of a pipeline computes. */
+/** Partitions a model's layers among the machines of a pipeline. */
 import { US_PER_S } from "../../../base/units.ts";
 import type { Machine, MachineSpeed } from "../../mesh/machine.ts";
 import { cacheBytes, type LanguageModel, layerNeeds, outputNeeds } from "./language-model.ts";
 
-/** What of a machine computes a model: its accelerator, where that has ternary weights and there is one. */
+/** A machine's accelerator if it has one and the model is ternary, else its processor. */
 export function speedFor({ isTernary }: LanguageModel, machine: Machine): MachineSpeed {
   return (isTernary && machine.accelerator) || machine;
 }
 
-/** What a layer takes a machine for so many tokens together, µs. */
+/** Time for one layer on a batch of tokens, µs. */
 export function layerTimeUs(model: LanguageModel, speed: MachineSpeed, tokens = 1): number {
   const { readBytes, operations } = layerNeeds(model);
   const seconds = Math.max(readBytes / speed.bytesPerS, (tokens * operations) / speed.operationsPerS);
   return speed.layerUs + US_PER_S * seconds;
 }
 
-/** What is said at a time. */
 export interface Conversations {
   readonly users: number;
-  /** Of all of them: machines keep something of each. */
+  /** Total over all users; determines the KV cache size. */
   readonly tokens: number;
 }
 
-/** Layers that a machine's memory holds with what they keep of all tokens, and, on the last machine, with the tables of tokens. */
+/** Layers that fit a machine's memory with their KV cache and, on the last machine, the embedding tables. */
 export function layersHeld(
   model: LanguageModel,
   { memoryBytes }: MachineSpeed,
@@ -35,8 +34,8 @@ export function layersHeld(
 }
 
 /**
- * The layers of each machine, at least one. For one user at a time the fastest gets as many as its memory holds; several users keep all
- * machines busy, so that all are to take as long. What no memory holds goes to the fastest, which reads it from its disk.
+ * Layers per machine, at least one. With one user, the fastest machine is filled first; with several, stage times are balanced. Layers that
+ * fit nowhere go to the fastest, which reads them from disk.
  */
 export function bestCut(
   model: LanguageModel,

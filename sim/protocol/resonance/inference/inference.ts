@@ -1,4 +1,4 @@
-/** Language models that several machines run together: each computes some layers, or a part of every layer. */
+/** The `inference` protocol definition: distributed language-model inference with pipeline or tensor parallelism. */
 import type { Host, PlainData, Protocol, ProtocolNode } from "../../../host.ts";
 import { type Facts, FORWARDING_FACTS } from "../../mesh/facts.ts";
 import { defineProtocol, type ProtocolContext } from "../../mesh/protocol-model.ts";

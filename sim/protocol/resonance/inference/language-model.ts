@@ -1,67 +1,66 @@
-/** What a language model asks of the machines that run it: bytes read and held, arithmetic, and the width of its hidden states. */
+/** Cost model of a language model: bytes read, memory used and arithmetic per token. */
 
 import { pow } from "../../../base/maths.ts";
 
-/** A model of the usual form: layers of attention and feed-forward networks, behind them an output matrix. */
+/** A transformer: attention and feed-forward layers, then an output matrix. */
 export interface ModelShape {
   readonly layers: number;
-  /** Elements of a hidden state. */
+  /** Hidden state dimension. */
   readonly width: number;
-  /** Elements of a token's query; left out: the width. */
+  /** Query dimension; defaults to `width`. */
   readonly queryWidth?: number | undefined;
-  /** Elements of a token's key, and of its value: heads times their width. */
+  /** Key (and value) dimension: KV heads times head size. */
   readonly keyWidth: number;
-  /** Heads of keys and values: tensor parallelism shares them out. */
+  /** KV heads, which tensor parallelism divides among machines. */
   readonly keyHeads: number;
   /** Hidden units of the feed-forward network, or of one expert. */
   readonly hidden: number;
   /**
-   * Left out: one feed-forward network, which every token uses. An expert that all tokens share counts with both. Where layers differ,
-   * `all` is the mean, and may be broken.
+   * Mixture of experts; omitted for dense models. A shared expert counts in both figures. If layers differ, `all` is their mean and may be
+   * fractional.
    */
   readonly experts?: { readonly all: number; readonly active: number } | undefined;
-  /** Tokens that there are. */
   readonly vocabulary: number;
-  /** Matrices for them: the output, and the table of input tokens. Left out: 2; 1 where one matrix is both. */
+  /** Embedding tables: 2 (the default) for separate input and output, 1 if tied. */
   readonly tables?: number | undefined;
 }
 
-/** A model whose weights have a form. */
+/** A model with its quantisation. */
 export interface LanguageModel extends ModelShape {
-  /** As people call it: "Llama 3 8B". */
+  /** Display name, e.g. "Llama 3 8B". */
   readonly name: string;
   readonly source: string;
-  /** Bits in which a weight is kept, scales included. */
+  /** Bits per weight, including scales. */
   readonly weightBits: number;
-  /** Those of experts; left out: as all. */
+  /** Defaults to `weightBits`. */
   readonly expertBits?: number | undefined;
-  /** Those of the output matrix and of the table of input tokens; left out: as all. */
+  /** For the embedding tables; defaults to `weightBits`. */
   readonly outputBits?: number | undefined;
-  /** Weights are −1, 0 or 1: accelerators for ternary weights can run it. */
+  /** Weights are −1, 0 or 1, so ternary accelerators can run it. */
   readonly isTernary?: true;
 }
 
-/** What one layer, or the output matrix, takes for a token. */
+/** Per-token cost of one layer or of the output matrix. */
 export interface LayerNeeds {
-  /** Of weights that are read. */
+  /** Weights read. */
   readonly readBytes: number;
-  /** Of weights that have to be in memory. */
+  /** Weights resident in memory. */
   readonly heldBytes: number;
   /** A multiply-accumulate is two. */
   readonly operations: number;
 }
 
-/** The model with all its weights in another form. */
+/** The model with all weights at another bit width. */
 export function withWeightBits(model: LanguageModel, weightBits: number): LanguageModel {
   const { expertBits: _, outputBits: __, ...others } = model;
   return { ...others, weightBits };
 }
 
 const BITS_PER_BYTE = 8;
-/** A key or a value is kept in 16 bits. */
+/** Keys and values have 16 bits. */
 const CACHE_BYTES = 2;
 
-/** What each layer takes for a token. */
+/** Per-token cost of one layer. */
 export function layerNeeds(model: LanguageModel): LayerNeeds {
   const { width, queryWidth = width, keyWidth, weightBits, hidden, experts = { all: 1, active: 1 } } = model;
   const { expertBits = weightBits } = model;
@@ -76,10 +75,7 @@ export function layerNeeds(model: LanguageModel): LayerNeeds {
   };
 }
 
-/**
- * Bytes of a layer's weights that are read for so many tokens together: all of it once; of experts, those that any token asks for, where
- * each token's are drawn.
- */
+/** Weight bytes that a layer reads for a batch: shared weights once, plus the expected distinct experts under random routing. */
 export function readBytesOf(model: LanguageModel, tokens: number): number {
   const { readBytes, heldBytes } = layerNeeds(model);
   const { experts } = model;
@@ -90,7 +86,7 @@ export function readBytesOf(model: LanguageModel, tokens: number): number {
   return readBytes + (asked - 1) * experts.active * ofOne;
 }
 
-/** What the output matrix takes for a token; held is the table of input tokens too, which is looked up, and as large. */
+/** Per-token cost of the output matrix. Memory includes the input table, which is only looked up. */
 export function outputNeeds(model: LanguageModel): LayerNeeds {
   const { width, vocabulary, tables = 2, weightBits, outputBits = weightBits } = model;
   const weights = width * vocabulary;
@@ -98,7 +94,7 @@ export function outputNeeds(model: LanguageModel): LayerNeeds {
   return { readBytes, heldBytes: tables * readBytes, operations: 2 * weights };
 }
 
-/** What each layer keeps of a token, and reads for each later one, bytes. */
+/** KV cache bytes per layer and token, read for every later token. */
 export function cacheBytes({ keyWidth }: ModelShape): number {
   return 2 * keyWidth * CACHE_BYTES;
 }

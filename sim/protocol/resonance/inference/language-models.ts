@@ -2,17 +2,16 @@
 import type { LanguageModel } from "./language-model.ts";
 
 /**
- * What llama.cpp and Ollama give who asks for nothing else: Q4_K_M. Output and input table are Q6_K (ggml); the rest has 4.8 bits a weight
- * on average, which follows from the size of Llama 3 70B's file (39.59 GiB).
+ * Q4_K_M, the default of llama.cpp and Ollama. Embedding tables are Q6_K (ggml); the rest averages 4.8 bits, derived from Llama 3 70B's
+ * file size (39.59 GiB).
  */
 const Q4_K_M = { weightBits: 4.8, outputBits: 6.5625 } as const;
-/** Experts as they were trained, in MXFP4 with a scale for each 32 weights; the rest is Q8_0 in ggml's files. */
+/** Experts in their native MXFP4, with one scale per 32 weights; the rest is Q8_0 in ggml's files. */
 const MXFP4 = { weightBits: 8.5, expertBits: 4.25, outputBits: 8.5 } as const;
 
-/** Where shapes are from that Lightning-AI keeps in one file, beside the published configuration itself. */
+/** Source string for shapes taken from Lightning-AI's litgpt. */
 const litgpt = (configuration: string) => `${configuration}, config.json, by Lightning-AI/litgpt, config.py`;
 
-/** Tokens that models of one maker know. */
 const LLAMA_2_TOKENS = 32_000;
 const LLAMA_3_TOKENS = 128_256;
 const LLAMA_4_TOKENS = 202_048;
@@ -23,9 +22,9 @@ const llama2 = { ...Q4_K_M, vocabulary: LLAMA_2_TOKENS } as const;
 const llama3 = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_3_TOKENS } as const;
 const llama4 = { ...Q4_K_M, layers: 48, width: 5120, keyWidth: 1024, keyHeads: 8, vocabulary: LLAMA_4_TOKENS } as const;
 const qwen = { ...Q4_K_M, keyWidth: 1024, keyHeads: 8 } as const;
-/** Five of six layers look back 1024 tokens only, so that long conversations take less memory than here. */
+/** Five of six layers use a 1024-token sliding window, so memory for long contexts is overestimated. */
 const gemma3 = { ...Q4_K_M, vocabulary: GEMMA_TOKENS, tables: 1 } as const;
-/** Every second layer looks back 128 tokens only, so that long conversations take less memory than here. */
+/** Every second layer uses a 128-token sliding window, so memory for long contexts is overestimated. */
 const gptOss = {
   ...MXFP4,
   width: 2880,
@@ -36,7 +35,6 @@ const gptOss = {
   vocabulary: GPT_OSS_TOKENS,
 } as const;
 
-/** A model of the catalogue. */
 const model = (name: string, source: string, shape: Omit<LanguageModel, "name" | "source">): LanguageModel => ({
   name,
   source,
@@ -109,13 +107,13 @@ export const languageModels = {
     hidden: 8192,
     tables: 1,
   }),
-  // In each layer one expert of 16, and one that all tokens share.
+  // Each layer uses one of 16 experts plus a shared one.
   "llama-4-scout": model(
     "Llama 4 Scout",
     "meta-llama/Llama-4-Scout-17B-16E, by huggingface/transformers, Llama4TextConfig",
     { ...llama4, hidden: 8192, experts: { all: 17, active: 2 } },
   ),
-  // Every second layer has 128 experts and one that all tokens share; the others have one network that is as large as two of them.
+  // Every second layer has 128 experts plus a shared one; the others are dense, at twice an expert's size.
   "llama-4-maverick": model(
     "Llama 4 Maverick",
     "meta-llama/Llama-4-Maverick-17B-128E, by NVIDIA's arguments for Megatron-LM",
@@ -252,8 +250,8 @@ export const languageModels = {
     layers: 36,
     experts: { all: 128, active: 4 },
   }),
-  // Attention keeps 576 numbers of a token, and has 187 million weights a layer: the width of queries is chosen so that both are right.
-  // In 58 layers 8 experts of 256, and one that all tokens share; the first three have one network as large as nine of them.
+  // `queryWidth` is fitted to give 187 million attention weights per layer with 576 cached values per token. 58 layers use 8 of 256 experts
+  // plus a shared one; the first three are dense, at nine times an expert's size.
   "deepseek-r1": model("DeepSeek R1 671B", "deepseek-ai/DeepSeek-R1, config.json; DeepSeek V3 has its shape", {
     ...Q4_K_M,
     layers: 61,
@@ -265,7 +263,7 @@ export const languageModels = {
     experts: { all: (58 * 257 + 3 * 9) / 61, active: 9 },
     vocabulary: 129_280,
   }),
-  // Weights are kept in two bits each, the table of tokens in 16 (microsoft/BitNet, I2_S).
+  // Two-bit weights and a 16-bit embedding table (microsoft/BitNet, I2_S).
   "bitnet-2b": model("BitNet b1.58 2B4T", "microsoft/bitnet-b1.58-2B-4T, by ikawrakow/ik_llama.cpp, pull 337", {
     layers: 30,
     width: 2560,

@@ -1,30 +1,30 @@
-/** What machines tell each other while they compute a token: which step it is; the numbers themselves are only as long as real ones. */
+/** Messages between machines during inference. They identify the step; the payload is padding of realistic length. */
 import { HEAD_BYTES } from "./state-bytes.ts";
 
 /**
- * `state`: hidden states for the next machine of a pipeline; `token`: what came out; `begin`: what all are to compute a part of;
- * `part`: a machine's part of a sum, and `sum`: the whole of it.
+ * `state`: hidden states for the next pipeline stage; `token`: the result; `begin`: start of a tensor-parallel step; `part`: a partial sum;
+ * `sum`: the total.
  */
 export const KINDS = ["state", "token", "begin", "part", "sum"] as const;
 export type Kind = (typeof KINDS)[number];
 
-/** Where in its conversations a network is. */
+/** One forward pass. */
 export type Step = {
-  /** Conversations that are computed together. */
+  /** The batch of conversations. */
   readonly group: number;
-  /** How often the group has asked: what is left of a question that was given up means nothing. */
+  /** Prompt counter, to discard messages of abandoned prompts. */
   readonly question: number;
-  /** Tokens that it has of the answer. */
+  /** Answer tokens so far. */
   readonly written: number;
 };
 
 export type Message = Step & {
   readonly kind: Kind;
-  /** Of `part` and `sum`: the how-manieth sum of the step. */
+  /** For `part` and `sum`: index of the all-reduce within the step. */
   readonly sum: number;
 };
 
-/** A token's number among those that there are. */
+/** Size of a token ID. */
 const TOKEN_BYTES = 4;
 
 /** Length of a message with so many tokens, bytes. */
@@ -32,7 +32,7 @@ export function tokenBytes(tokens: number): number {
   return HEAD_BYTES + tokens * TOKEN_BYTES;
 }
 
-/** A message of so many bytes, at least those of its head. */
+/** Encodes a message, padded to `bytes`. */
 export function writeMessage(message: Message, bytes: number): Uint8Array {
   const frame = new Uint8Array(Math.max(HEAD_BYTES, bytes));
   const view = new DataView(frame.buffer);
@@ -44,7 +44,7 @@ export function writeMessage(message: Message, bytes: number): Uint8Array {
   return frame;
 }
 
-/** Undefined where the bytes are no message. */
+/** Decodes a message; `undefined` if malformed. */
 export function readMessage(frame: Uint8Array): Message | undefined {
   if (frame.length < HEAD_BYTES) return undefined;
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);

@@ -1,4 +1,4 @@
-/** What all machines of a cluster have in common: the model, who computes which part of it, and how long messages are. */
+/** Configuration shared by an inference cluster: the model, its partition and message sizes. */
 import type { Machine } from "../../mesh/machine.ts";
 import type { LanguageModel } from "./language-model.ts";
 import type { Step } from "./message.ts";
@@ -6,34 +6,34 @@ import type { Batch, Share } from "./token-work.ts";
 
 export interface InferenceNetwork {
   readonly model: LanguageModel;
-  /** Who takes part, the one that asks and writes first. */
+  /** Participants; the first issues prompts and emits tokens. */
   readonly machines: readonly Pick<Machine, "name" | "address">[];
-  /** Whether no other node is there. */
+  /** Whether every node participates. */
   readonly isAlone: boolean;
-  /** What each of them computes. */
+  /** Each machine's share of the model. */
   readonly shares: readonly Share[];
-  /** Users in each group whose tokens are computed together. */
+  /** Users per batch. */
   readonly groups: readonly number[];
   readonly promptTokens: number;
   readonly answerTokens: number;
-  /** Length of a message with the states of so many tokens, bytes. */
+  /** Message size for the states of this many tokens, bytes. */
   readonly stateBytes: (tokens: number) => number;
-  /** Of a pipeline: what a program takes for each state that it hands on. */
+  /** Software overhead per pipeline hand-over. */
   readonly handlingUs: number;
-  /** Sums of a layer, to which all machines add their parts; and whether these go through the first. */
+  /** All-reduces per layer, and whether they go through the first machine. */
   readonly sums: { readonly perLayer: number; readonly through: "all" | "first" };
-  /** After so long without a token the question is asked again. */
+  /** Time without a token after which the prompt is repeated. */
   readonly patienceUs: number;
 }
 
-/** What a step computes. */
+/** The batch that a step computes: the whole prompt first, then one token. */
 export function batchOf({ groups, promptTokens }: InferenceNetwork, { group, written }: Step): Batch {
   const users = groups[group]!;
   if (written === 0) return { users, tokens: promptTokens, before: 0 };
   return { users, tokens: 1, before: promptTokens + written - 1 };
 }
 
-/** Tokens of all conversations together when their answers are whole: their keys and values have to be in memory. */
+/** Tokens of all conversations at full length, which size the KV cache. */
 export function contextTokens({ groups, promptTokens, answerTokens }: InferenceNetwork): number {
   return groups.reduce((sum, users) => sum + users, 0) * (promptTokens + answerTokens);
 }

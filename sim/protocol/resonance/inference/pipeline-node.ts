@@ -1,4 +1,4 @@
-/** A machine of a pipeline: it computes its layers of a token and hands the hidden state on; the last one tells the first what came out. */
+/** One stage of a pipeline: computes its layers and passes the hidden state on. The last stage returns the token to the first. */
 import type { Address, Host } from "../../../host.ts";
 import { FrameNode } from "../../mesh/frame-node.ts";
 import { type ConversationState, Conversations } from "./conversations.ts";
@@ -6,12 +6,11 @@ import { type Kind, readMessage, type Step, tokenBytes, writeMessage } from "./m
 import { batchOf, contextTokens, type InferenceNetwork } from "./network.ts";
 import { workOf } from "./token-work.ts";
 
-/** As plain data. */
 export type PipelineState = {
   readonly conversations: readonly ConversationState[];
-  /** Steps that are computed, by the tokens of their work. */
+  /** Steps being computed, by work token. */
   readonly computing: readonly (readonly [token: number, step: Step])[];
-  /** Steps whose state is about to be handed on. */
+  /** Steps waiting out the hand-over delay. */
   readonly leaving: readonly Step[];
   readonly jobs: number;
 };
@@ -19,7 +18,7 @@ export type PipelineState = {
 export class PipelineNode extends FrameNode {
   readonly #host: Host;
   readonly #network: InferenceNetwork;
-  /** In the pipeline; −1: it takes no part. */
+  /** −1 if not a participant. */
   readonly #place: number;
   readonly #conversations: Conversations;
   readonly #computing: Map<number, Step>;
@@ -27,7 +26,7 @@ export class PipelineNode extends FrameNode {
   readonly #leaving: Map<number, Step>;
   #jobs: number;
 
-  /** @param state what {@link snapshot} gave before */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: InferenceNetwork, state?: PipelineState) {
     super();
     this.#host = host;
@@ -39,7 +38,7 @@ export class PipelineNode extends FrameNode {
     this.#jobs = state?.jobs ?? 0;
   }
 
-  /** After a restart as well: what was under way is lost, so each asks again. */
+  /** Work in progress is lost on a restart, so every group starts a new prompt. */
   override start(): void {
     this.#computing.clear();
     this.#leaving.clear();
@@ -104,13 +103,11 @@ export class PipelineNode extends FrameNode {
     this.#host.work(work, this.#jobs++);
   }
 
-  /** To the next machine. */
   #handOn(step: Step): void {
     const { users, tokens } = batchOf(this.#network, step);
     this.#send(this.#place + 1, "state", step, this.#network.stateBytes(users * tokens));
   }
 
-  /** The token came out: the first machine writes it. */
   #tell(step: Step): void {
     if (this.#place === 0) this.#written(step);
     else this.#send(0, "token", step, tokenBytes(this.#network.groups[step.group]!));

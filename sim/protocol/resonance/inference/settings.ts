@@ -1,4 +1,4 @@
-/** The settings of `inference`: which model, which machines, how it is split, and what travels between them. */
+/** Settings of `inference`: model, machines, partition and transfer format. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import { PRECISIONS } from "../latent/precision.ts";
 import { languageModels } from "./language-models.ts";

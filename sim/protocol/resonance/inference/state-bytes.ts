@@ -1,4 +1,4 @@
-/** How long messages with hidden states are, by how finely and in which format states travel. */
+/** Size of messages with hidden states, by precision and format. */
 import { type Key, normals } from "../../../base/chance.ts";
 import { type Precision, stepOf, tensorOf } from "../latent/precision.ts";
 import { encodeFrame } from "../vframe/encode.ts";
@@ -15,22 +15,21 @@ export type Format = (typeof FORMATS)[number];
 export interface StateForm {
   readonly states: Precision | "sparse";
   readonly format: Format;
-  /** Of `sparse`, the share of elements that are kept. */
+  /** For `sparse`, the fraction of elements kept. */
   readonly kept: number;
 }
 
-/** Which message it is: what a receiver has to know beside the numbers. */
+/** Size of the header that identifies a message. */
 export const HEAD_BYTES = 16;
 
-/** A request as programs write it that hand a JSON document on; its answer is empty. */
+/** A typical HTTP request header for JSON transfer; the response is empty. */
 const HTTP_HEAD =
   "POST /forward HTTP/1.1\r\nHost: 192.168.178.20:8000\r\nContent-Type: application/json\r\nContent-Length: 1000000\r\nConnection: keep-alive\r\n\r\n";
 
 /**
- * Tells how long a message with the states of so many tokens is, bytes. The frame or document of one token is really written, from
- * Gaussian elements; each further token takes as much again.
- * @param width elements of a token's state
- * @throws RangeError where a V-Frame is too short for a state
+ * Returns a function from token count to message bytes. It encodes one Gaussian state and scales linearly.
+ * @param width hidden state dimension
+ * @throws RangeError if a state does not fit a V-Frame
  */
 export function stateBytesOf(key: Key, width: number, form: StateForm): (tokens: number) => number {
   const halves = toHalves(normals(key, 0, width));
@@ -48,7 +47,7 @@ export function stateBytesOf(key: Key, width: number, form: StateForm): (tokens:
   return (tokens) => HEAD_BYTES + tokens * bytes;
 }
 
-/** The largest elements, the others 0. */
+/** Keeps the largest elements and zeroes the rest. */
 function sparse(halves: Uint8Array, kept: number): Slice {
   const values = fromHalves(halves);
   const sizes = values.map(Math.abs).sort();

@@ -1,6 +1,6 @@
 /**
- * A machine of a tensor-parallel cluster: all machines compute a part of every layer, and add their parts up several times in each. The
- * first one says what is to be computed, and gets the parts of the output.
+ * A machine of a tensor-parallel cluster. All compute a slice of every layer, with several all-reduces per layer. The first machine starts
+ * each step and gathers the output.
  */
 import type { Address, Host } from "../../../host.ts";
 import { FrameNode } from "../../mesh/frame-node.ts";
@@ -9,27 +9,26 @@ import { type Message, readMessage, type Step, tokenBytes, writeMessage } from "
 import { batchOf, type InferenceNetwork } from "./network.ts";
 import { workOf } from "./token-work.ts";
 
-/** A score of 32 bits for each token that there is. */
+/** One 32-bit logit per vocabulary entry. */
 const SCORE_BYTES = 4;
-/** So many works are told apart: far more than ever wait. */
+/** Far more than the jobs ever pending. */
 const JOBS = 1 << 20;
 
-/** Where a machine is in a group's step, as plain data. */
+/** A machine's progress in a group's step. */
 export type Progress = {
   readonly question: number;
   readonly written: number;
-  /** The sum that it works on; the last one is the output. */
+  /** Index of the current all-reduce; the last is the output. */
   readonly sum: number;
   readonly isComputed: boolean;
-  /** Parts that have come of this sum, and of the next one. */
+  /** Parts received for this sum and the next. */
   readonly heard: readonly [now: number, next: number];
 };
 
-/** As plain data. */
 export type TensorState = {
   readonly conversations: readonly ConversationState[];
   readonly progress: readonly Progress[];
-  /** How often each group has asked for work. */
+  /** Jobs issued per group. */
   readonly jobs: readonly number[];
 };
 
@@ -38,16 +37,16 @@ const NOWHERE: Progress = { question: 0, written: 0, sum: 0, isComputed: false, 
 export class TensorNode extends FrameNode {
   readonly #host: Host;
   readonly #network: InferenceNetwork;
-  /** Among the machines; −1: it takes no part. */
+  /** −1 if not a participant. */
   readonly #place: number;
   readonly #conversations: Conversations;
   /** By group. */
   readonly #progress: Progress[];
   readonly #jobs: number[];
-  /** Sums of a step, without the output. */
+  /** All-reduces per step, excluding the output. */
   readonly #sums: number;
 
-  /** @param state what {@link snapshot} gave before */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: InferenceNetwork, state?: TensorState) {
     super();
     this.#host = host;
@@ -59,7 +58,7 @@ export class TensorNode extends FrameNode {
     this.#sums = network.model.layers * network.sums.perLayer;
   }
 
-  /** After a restart as well: what was under way is lost, so each asks again. */
+  /** Work in progress is lost on a restart, so every group starts a new prompt. */
   override start(): void {
     this.#progress.fill(NOWHERE);
     if (this.#place !== 0) return;
@@ -95,7 +94,7 @@ export class TensorNode extends FrameNode {
     return { conversations: [...this.#conversations.states], progress: [...this.#progress], jobs: [...this.#jobs] };
   }
 
-  /** The first machine tells all others what to compute, and computes its part. */
+  /** The first machine announces the step and computes its own part. */
   #begin(step: Step): void {
     const { group } = step;
     this.#host.setTimer(group, this.#network.patienceUs);
@@ -105,7 +104,7 @@ export class TensorNode extends FrameNode {
     this.#compute(group);
   }
 
-  /** Whether a message is of the step that this machine is in; one of a later step takes it there. */
+  /** Whether a message is current; a message of a later step advances this machine to it. */
   #catchUp(message: Message): boolean {
     const { question, written } = this.#progress[message.group]!;
     if (message.question === question && message.written === written) return true;
@@ -125,7 +124,6 @@ export class TensorNode extends FrameNode {
     }
   }
 
-  /** Goes on to the next sum where this one is complete. */
   #goOn(group: number): void {
     const { isComputed, heard, sum, question, written } = this.#progress[group]!;
     const { machines, sums } = this.#network;
@@ -147,7 +145,7 @@ export class TensorNode extends FrameNode {
     this.#compute(group);
   }
 
-  /** Asks for this machine's part of what the group's next sum needs, or of the output. */
+  /** Queues this machine's work for the next sum or the output. */
   #compute(group: number): void {
     const { model, shares, sums } = this.#network;
     const { question, written, sum } = this.#progress[group]!;
@@ -159,7 +157,7 @@ export class TensorNode extends FrameNode {
     this.#host.work(work, this.#tokenOf(group));
   }
 
-  /** Tells a group's latest work from all others. */
+  /** Unique token of a group's latest job. */
   #tokenOf(group: number): number {
     return (this.#jobs[group]! % JOBS) * this.#jobs.length + group;
   }
@@ -173,7 +171,6 @@ export class TensorNode extends FrameNode {
     return { group, question, written, sum };
   }
 
-  /** Of a part or a sum. */
   #bytesOf(group: number): number {
     const { model, machines, stateBytes } = this.#network;
     const { question, written, sum } = this.#progress[group]!;
@@ -182,7 +179,7 @@ export class TensorNode extends FrameNode {
     return tokenBytes(0) + Math.ceil((users * model.vocabulary * SCORE_BYTES) / machines.length);
   }
 
-  /** To all other machines the same frame; where no other node is there, it is handed over once. */
+  /** Broadcasts if every node participates, else unicasts to each machine. */
   #sendToAll(message: Message, bytes: number): void {
     const { machines, isAlone } = this.#network;
     const frame = writeMessage(message, bytes);

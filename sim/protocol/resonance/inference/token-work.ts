@@ -1,34 +1,35 @@
-/** What a machine has to compute for a step of a conversation: its share of the layers, and of the output matrix. */
+/** Work and memory of one machine's share of a model for one inference step. */
 import type { Work } from "../../../host.ts";
 import { cacheBytes, type LanguageModel, layerNeeds, outputNeeds, readBytesOf } from "./language-model.ts";
 
-/** A machine's share. */
 export interface Share {
-  /** Layers of which it computes something. */
+  /** Layers that it works on. */
   readonly layers: number;
-  /** Its part of each of them. */
+  /** Its fraction of each of them. */
   readonly part: number;
-  /** Its part of the output matrix. */
+  /** Its fraction of the output matrix. */
   readonly output: number;
 }
 
-/** What is computed at once. */
 export interface Batch {
   /** Conversations. */
   readonly users: number;
-  /** New tokens of each: those of a question, or one. */
+  /** New tokens per conversation: the prompt, or one. */
   readonly tokens: number;
-  /** Tokens of each that are there already. */
+  /** Tokens already in each context. */
   readonly before: number;
 }
 
-/** Bytes that a share takes in memory, for conversations of so many tokens. */
+/** Memory of a share, including the KV cache for `contextTokens`. */
 export function shareBytes(model: LanguageModel, { layers, part, output }: Share, contextTokens: number): number {
   const layer = layerNeeds(model).heldBytes + contextTokens * cacheBytes(model);
   return layers * part * layer + output * outputNeeds(model).heldBytes;
 }
 
-/** The work of a share. @param contextTokens that memory has to hold of all conversations, as {@link shareBytes} counts them */
+/**
+ * Work of a share for one batch.
+ * @param contextTokens total KV cache tokens, as in {@link shareBytes}
+ */
 export function workOf(model: LanguageModel, share: Share, batch: Batch, contextTokens: number): Work {
   const { layers, part, output } = share;
   const { users, tokens, before } = batch;

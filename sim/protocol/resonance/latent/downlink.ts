@@ -1,7 +1,4 @@
-/**
- * The receiving end of a session: it answers handshakes, takes nothing before one is agreed on, puts streams together, and
- * says what is missing or that all has come.
- */
+/** Receiving end of a latent-stream session: answers the handshake, reassembles streams, and sends NACKs and ACKs. */
 import type { Address, Host, PlainData } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
 import type { HandshakeDocument } from "../handshake/documents.ts";
@@ -23,17 +20,16 @@ import { StreamError } from "../vstream/stream-error.ts";
 import { type LatentState, stateOf } from "./latent-state.ts";
 import { handshakeFrame, isAsAgreed, type LatentNetwork, openerOf, sealerOf } from "./session.ts";
 
-/** Streams that ended lately are remembered; those so far below the highest are taken to have ended. Own choice. */
+/** Our choice: ended streams remembered. IDs this far below the highest also count as ended. */
 const ENDED_MAX = 64;
-/** The last states taken: one that comes again in another session is no news. Own choice. */
+/** Our choice: recent states remembered, to detect duplicates across sessions. */
 const TAKEN_MAX = 64;
 
-/** As plain data. */
 export type DownlinkState = {
   readonly responder: ResponderState;
   readonly agreement: Agreement | null;
   readonly link: readonly (readonly [streamId: number, receiver: ReceiverState])[];
-  /** When which stream is answered, µs of the local clock. */
+  /** Local time of each stream's next NACK, µs. */
   readonly due: readonly (readonly [streamId: number, dueUs: number])[];
   readonly ended: readonly number[];
   readonly taken: readonly string[];
@@ -53,15 +49,15 @@ export class Downlink {
   #link: StreamLink;
   #sealer: Sealer | undefined;
   readonly #due: Map<number, number>;
-  /** Numbers of streams, oldest first. */
+  /** Stream IDs, oldest first. */
   #ended: number[];
   readonly #taken: string[];
   #documents: number;
   #answers: number;
 
   /**
-   * @param send how frames of streams travel
-   * @param state what {@link snapshot} gave before
+   * @param send transport for stream frames
+   * @param state a {@link snapshot} to restore
    */
   constructor(host: Host, network: LatentNetwork, peer: Address, send: Host["send"], state?: DownlinkState) {
     this.#host = host;
@@ -79,7 +75,7 @@ export class Downlink {
     this.#answers = state?.answers ?? 0;
   }
 
-  /** When the next answer is due, local time in µs, or undefined. */
+  /** Local time of the next NACK, µs, if any. */
   get dueUs(): number | undefined {
     return this.#due.size === 0 ? undefined : Math.min(...this.#due.values());
   }
@@ -91,8 +87,8 @@ export class Downlink {
   }
 
   /**
-   * A frame of a stream came.
-   * @returns the state that it completes
+   * Handles a stream frame.
+   * @returns the state that it completes, if any
    */
   hear(wire: Uint8Array, header: FrameHeader): LatentState | undefined {
     if (this.#responder.agreement === undefined && !this.#responder.dataCame()) {
@@ -114,7 +110,7 @@ export class Downlink {
     return this.#take(wire, streamId);
   }
 
-  /** Says what is missing of the streams that have been silent for long enough. */
+  /** Sends NACKs for streams that have timed out. */
   answerDue(): void {
     const nowUs = this.#host.clockUs();
     for (const [streamId, dueUs] of this.#due) {
@@ -138,7 +134,7 @@ export class Downlink {
     } satisfies DownlinkState as DownlinkState & PlainData;
   }
 
-  /** Streams of another session are forgotten: nothing more will come of them. */
+  /** A new session discards the previous one's streams. */
   #adopt(agreement: Agreement): void {
     if (agreement.session === this.#agreement?.session && this.#agreement !== undefined) return;
     this.#agreement = agreement;
@@ -161,7 +157,7 @@ export class Downlink {
     return this.#ended.includes(streamId) || streamId <= highest - ENDED_MAX;
   }
 
-  /** Of a stream that has ended: its acknowledgement was lost. Parity may just be later than what it stands for. */
+  /** A frame of an ended stream means its ACK was lost. Late parity frames are normal. */
   #hearLate({ streamId, frameSeq }: FrameHeader): void {
     if (counterOf(frameSeq) !== "stream") return;
     this.#host.note("duplicate");
@@ -182,13 +178,13 @@ export class Downlink {
     for (let n = before; n < recovered; n++) this.#host.note("recovered");
     if (state !== "receiving") return this.#finish(receiver, streamId);
     const { transport, answerAfterUs, retryAfterUs } = this.#network;
-    // Where the transport repeats what is lost, only what came before there was a session is missing for long.
+    // On a reliable transport, only frames from before the session stay missing for long.
     const silenceUs = transport === "udp" ? answerAfterUs : retryAfterUs;
     this.#due.set(streamId, this.#host.clockUs() + silenceUs);
     return undefined;
   }
 
-  /** A sender has so many streams under way at most: where there is another one, the oldest has been given up. */
+  /** A stream beyond the sender's limit implies that it abandoned the oldest. */
   #receive(wire: Uint8Array, streamId: number): void {
     const arrival = this.#link.receive(wire);
     if (arrival.kind !== "stream") this.#host.note("malformed");
@@ -199,7 +195,7 @@ export class Downlink {
     }
   }
 
-  /** A corrupt stream is acknowledged as well: sent again, it would be the same. */
+  /** A corrupt stream is acknowledged too, since a retransmission would be identical. */
   #finish(receiver: StreamReceiver, streamId: number): LatentState | undefined {
     const isIntact = receiver.report().state === "complete";
     this.#end(streamId);

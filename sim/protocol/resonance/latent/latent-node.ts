@@ -1,7 +1,4 @@
-/**
- * A machine of a pipeline: what it computes of its samples, and what the machine before hands over, goes on to the next one
- * towards the gateway, where it is of use.
- */
+/** A latent-stream node: sends its own hidden states, and relays those of the previous hop, towards the gateway. */
 import type { Address, Host, PlainData, SampleBlock, SendOutcome } from "../../../host.ts";
 import { FrameNode } from "../../mesh/frame-node.ts";
 import { TimeStamps } from "../../mesh/time-stamps.ts";
@@ -26,17 +23,16 @@ import { STREAM_TOKEN, Uplink, type UplinkState } from "./uplink.ts";
 
 const ANSWER_TIMER = 3;
 const PACKET_TIMER = 5;
-/** Senders that are remembered at most; then the one heard least recently is forgotten. Own choice. */
+/** Our choice: senders remembered, evicted LRU. */
 const PEERS_MAX = 256;
-/** Machines that a state may go through: as many as {@link TREE_HOPS_MAX} hops. It only guards against a route in a circle. */
+/** Same as {@link TREE_HOPS_MAX}; only guards against routing loops. */
 const HOPS_MAX = 64;
 
-/** As plain data. */
 export type LatentNodeState = {
   readonly lastStampMs: number;
   readonly uplink: UplinkState & PlainData;
   readonly downlinks: readonly (readonly [peer: Address, downlink: DownlinkState & PlainData])[];
-  /** Left out where frames are datagrams. */
+  /** Omitted over UDP. */
   readonly packets?: PacketsState;
 };
 
@@ -44,13 +40,13 @@ export class LatentNode extends FrameNode {
   readonly #host: Host;
   readonly #network: LatentNetwork;
   readonly #uplink: Uplink;
-  /** Heard least recently first. */
+  /** Least recently heard first. */
   readonly #downlinks = new Map<Address, Downlink>();
   readonly #stamps: TimeStamps;
-  /** Undefined where frames are datagrams. */
+  /** `undefined` over UDP. */
   readonly #packets: Packets | undefined;
 
-  /** @param state what {@link snapshot} gave before, or `undefined` for a new node */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: LatentNetwork, state?: LatentNodeState) {
     super();
     this.#host = host;
@@ -69,7 +65,7 @@ export class LatentNode extends FrameNode {
     this.#setTimer();
   }
 
-  /** Every sample is computed on. */
+  /** Every sample yields a state. */
   override scanSamples(_block: SampleBlock, from: number): number {
     return from;
   }
@@ -114,7 +110,7 @@ export class LatentNode extends FrameNode {
     };
   }
 
-  /** Handshakes are datagrams in any case: they repeat themselves. */
+  /** For stream frames. Handshakes always use datagrams, since they retransmit themselves. */
   readonly #send: Host["send"] = (to, frame, token) => (this.#packets ?? this.#host).send(to, frame, token);
 
   #hear(wire: Uint8Array, from: Address): void {
@@ -124,7 +120,7 @@ export class LatentNode extends FrameNode {
     else this.#hearStream(wire, from, header);
   }
 
-  /** Does what a peer gives cause to. Whatever is wrong with it, such as more streams than a session has, is its fault alone. */
+  /** Runs an action on peer input, counting protocol errors as malformed frames. */
   #heed(act: () => void): void {
     try {
       act();
@@ -177,7 +173,7 @@ export class LatentNode extends FrameNode {
       this.#host.note("rounded", errorOf(halves, this.#stateOf(origin, timestampMs, timestampMs)));
   }
 
-  /** Where elements are rounded, the time of a state decides what is in it: so the gateway can say by how much it is off. */
+  /** With quantisation, the state is seeded by its timestamp, so that the gateway can regenerate it and measure the error. */
   #stateOf(origin: string, ordinal: number, timestampMs: number): Uint8Array {
     const { states, elements, precision } = this.#network;
     return states.stateOf(origin, precision === "f16" ? ordinal : timestampMs, elements);
@@ -191,7 +187,7 @@ export class LatentNode extends FrameNode {
     return downlink;
   }
 
-  /** Of all answers that are due, the first. */
+  /** Arms the timer for the earliest NACK. */
   #setTimer(): void {
     const due = [...this.#downlinks.values()].flatMap(({ dueUs }) => (dueUs === undefined ? [] : [dueUs]));
     if (due.length > 0) this.#host.setTimer(ANSWER_TIMER, Math.max(0, Math.min(...due) - this.#host.clockUs()));
@@ -199,7 +195,7 @@ export class LatentNode extends FrameNode {
   }
 }
 
-/** Offers answer those who asked; an error may be for either side, and the one who asks is told of sessions that ended. */
+/** Offers go to the initiator. So do errors, which may concern either side, since it must learn of lost sessions. */
 function isForUplink({ kind }: HandshakeDocument): boolean {
   return kind === "capability" || kind === "error";
 }

@@ -1,4 +1,4 @@
-/** Hidden states and caches that travel: what they are made of, and how they are cut into the frames of a stream. */
+/** Hidden states and KV caches: generation, splitting into stream frames, and reassembly. */
 import { joinedBytes } from "../../../base/bytes.ts";
 import { bits32, deriveKey, type Key, normals } from "../../../base/chance.ts";
 import type { DecodedFrame } from "../vframe/frame.ts";
@@ -10,24 +10,22 @@ import { TAG_BYTES } from "../vframe/seal.ts";
 import type { ParityPlan } from "../vstream/parity.ts";
 import { GROUP_BYTES, GROUP_ELEMENTS, HALF_BYTES, halvesOf, type Precision, tensorOf } from "./precision.ts";
 
-/** A state on its way. */
 export type LatentState = {
-  /** The node whose sample it came of. */
+  /** The originating node. */
   readonly origin: string;
-  /** Ms since the Unix epoch: with the origin, its identity. */
+  /** ms since the Unix epoch; with `origin`, identifies the state. */
   readonly timestampMs: number;
-  /** Machines that it went through, its origin not counted. */
+  /** Hops travelled so far. */
   readonly hops: number;
-  /** Its elements as little-endian halves. */
+  /** The elements, as little-endian float16. */
   readonly halves: Uint8Array;
 };
 
 /** A parity frame's JSON: at most 5 digits, 3 and 3 in `{"method":"fec","first":…,"count":…,"index":…}`. */
 const PARITY_JSON_BYTES = 56;
-/** The length in front of a shard. */
+/** The length prefix of a shard. */
 const SHARD_LENGTH_BYTES = 4;
 
-/** What frames of a state may take. */
 export interface ChunkPlan {
   /** The longest frame, bytes. */
   readonly frameBytes: number;
@@ -36,7 +34,7 @@ export interface ChunkPlan {
   readonly seal: boolean;
 }
 
-/** Elements in each frame of a state: a parity frame, which holds a whole other frame, is no longer than it may be. */
+/** Elements per frame, leaving room for a parity frame to wrap a whole data frame. */
 export function chunkElements({ frameBytes, kind, parity, seal }: ChunkPlan, precision: Precision): number {
   const tensors = kind === "think" ? 1 : 2;
   const slices = precision === "q4" ? 2 * tensors : tensors;
@@ -47,31 +45,29 @@ export function chunkElements({ frameBytes, kind, parity, seal }: ChunkPlan, pre
   return elements - (elements % (precision === "q4" ? tensors * GROUP_ELEMENTS : tensors));
 }
 
-/** Frames that a state travels in. */
 export interface FrameCounts {
-  /** With elements. */
   readonly data: number;
   readonly parity: number;
-  /** Of all of them, HEAD and TAIL included. */
+  /** Upper bound for all frames, including HEAD and TAIL. */
   readonly bytesMax: number;
 }
 
-/** How many frames it takes to tell of a state of so many elements. */
+/** Frames needed for a state of this many elements. */
 export function frameCounts(plan: ChunkPlan, elements: number, precision: Precision): FrameCounts {
   const data = Math.ceil(elements / chunkElements(plan, precision));
   const parity = plan.parity === undefined ? 0 : Math.ceil((data + 2) / plan.parity.data) * plan.parity.parity;
   return { data, parity, bytesMax: (data + 2 + parity) * plan.frameBytes };
 }
 
-/** Bytes of a frame beside its payloads, where each slice has one dimension. */
+/** Frame overhead with one-dimensional slices. */
 function frameOverhead(slices: number): number {
   return headerBytes(slices) + slices * (SLICE_HEAD_BYTES + DIMENSION_BYTES) + CRC_BYTES;
 }
 
 /**
- * The frames of a state: hidden states as they are; of a cache, as many keys as values.
- * @param elements in each frame
- * @param step of I8, see {@link stepOf}
+ * Splits a state into messages; for a cache, half of each is keys and half values.
+ * @param elements per frame
+ * @param step I8 scale, see {@link stepOf}
  */
 export function messagesOf(
   { halves }: LatentState,
@@ -92,12 +88,15 @@ export function messagesOf(
   return messages;
 }
 
-/** What HEAD tells of a state. @param step of I8; left out: it travels otherwise */
+/**
+ * A state's metadata for HEAD.
+ * @param step the scale, for I8 only
+ */
 export function extensionsOf({ origin, timestampMs, hops }: LatentState, step?: number): JsonObject {
   return { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, ...(step !== undefined && { "x-step": step }) };
 }
 
-/** The state in a stream that is complete; undefined where HEAD does not say whose it is. */
+/** Reassembles the state of a complete stream; `undefined` if HEAD lacks its metadata. */
 export function stateOf(extensions: JsonObject | undefined, frames: readonly DecodedFrame[]): LatentState | undefined {
   const { "x-origin": origin, "x-time": timestampMs, "x-hops": hops, "x-step": step = 1 } = extensions ?? {};
   if (typeof origin !== "string" || !isCount(timestampMs) || !isCount(hops) || typeof step !== "number")
@@ -106,7 +105,10 @@ export function stateOf(extensions: JsonObject | undefined, frames: readonly Dec
   return { origin, timestampMs, hops, halves: joinedBytes(pieces) };
 }
 
-/** None in frames of other types. @throws FrameError where slices are missing */
+/**
+ * Empty for other frame types.
+ * @throws FrameError if slices are missing
+ */
 function tensorsOf(frame: DecodedFrame): readonly Tensor[] {
   const message = readMessage(frame);
   if (message.kind === "think") return [message.hidden];
@@ -117,24 +119,27 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
-/** Elements that a network's states are taken from: own choice, a quarter of a millisecond's work for each thousand. */
+/** Our choice: size of the element pool; each thousand takes 0.25 ms to draw. */
 const POOL_ELEMENTS = 8192;
 
 /**
- * Makes states like those that networks compute: Gaussian elements, of which zstd saves next to nothing. They are drawn once,
- * and each state begins elsewhere among them, so that no frame holds an element twice.
+ * Generates realistic states: Gaussian elements, which zstd barely compresses. Each state starts at a different offset in one pool, so no
+ * frame repeats an element.
  */
 export class StateSource {
   readonly #key: Key;
   readonly #pool: Uint8Array;
 
-  /** @param key the network's: a node's states are the same in every run of it */
+  /** @param key the network's, so that states are reproducible */
   constructor(key: Key) {
     this.#key = deriveKey(key, "states");
     this.#pool = toHalves(normals(this.#key, 0, POOL_ELEMENTS));
   }
 
-  /** The state that a node computes of a sample, as halves. @param ordinal what tells the sample from its others */
+  /**
+   * A node's state for a sample, in float16.
+   * @param ordinal identifies the sample
+   */
   stateOf(origin: string, ordinal: number, elements: number): Uint8Array {
     const halves = new Uint8Array(elements * HALF_BYTES);
     let from = (bits32(deriveKey(this.#key, origin), ordinal) % POOL_ELEMENTS) * HALF_BYTES;

@@ -1,4 +1,4 @@
-/** Pipeline inference: every sample becomes a hidden state, which travels as a stream of V-Frames in a session. */
+/** The `latent-stream` protocol definition: each sample becomes a hidden state, sent as a stream of V-Frames in a session. */
 import { keyOf } from "../../../base/chance.ts";
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Protocol } from "../../../host.ts";

@@ -1,4 +1,4 @@
-/** Streams under way: a frame of each in turn, and, with retransmission, questions where no answer comes. */
+/** A sender's active streams: interleaves their frames round-robin and, with retransmission on, probes silent receivers. */
 import type { Host } from "../../../host.ts";
 import { MODALITY } from "../vframe/layout.ts";
 import type { Sealer } from "../vframe/seal.ts";
@@ -9,7 +9,6 @@ import { extensionsOf, type LatentState, messagesOf } from "./latent-state.ts";
 import { type Precision, stepOf } from "./precision.ts";
 import type { LatentNetwork } from "./session.ts";
 
-/** As plain data. */
 export type OutgoingState = {
   readonly streams: readonly {
     readonly streamId: number;
@@ -20,7 +19,7 @@ export type OutgoingState = {
     readonly missing: string;
     readonly dueUs: number | null;
   }[];
-  /** Whose turn it is. */
+  /** Round-robin position. */
   readonly turn: number;
 };
 
@@ -29,11 +28,11 @@ interface OutgoingStream {
   readonly openedUs: number;
   readonly latent: LatentState;
   readonly sender: StreamSender;
-  /** Questions and answers in a row that brought nothing new. */
+  /** Consecutive probes and NACKs without progress. */
   attempts: number;
-  /** What was missing by the last answer: JSON of its ranges. */
+  /** The last NACK's ranges, as JSON. */
   missing: string;
-  /** Local time at which the receiver is asked, µs; undefined while there is more to send. */
+  /** Local time of the next probe, µs; `undefined` while frames remain to send. */
   dueUs: number | undefined;
 }
 
@@ -46,9 +45,9 @@ export class Outgoing {
   #turn: number;
 
   /**
-   * @param sealer of the session that all of these streams belong to
-   * @param ended learns how long each stream took that is done with
-   * @param state what {@link snapshot} gave before
+   * @param sealer the session's, if encrypted
+   * @param onEnded receives each finished stream's duration
+   * @param state a {@link snapshot} to restore
    */
   constructor(
     host: Host,
@@ -72,12 +71,12 @@ export class Outgoing {
     }));
   }
 
-  /** The states that are under way, in the order in which they set out. */
+  /** The states in transit, oldest first. */
   get latents(): readonly LatentState[] {
     return this.#streams.map(({ latent }) => latent);
   }
 
-  /** When the next question is due, local time in µs, or undefined. */
+  /** Local time of the next probe, µs, if any. */
   get dueUs(): number | undefined {
     const due = this.#streams.flatMap(({ dueUs }) => (dueUs === undefined ? [] : [dueUs]));
     return due.length === 0 ? undefined : Math.min(...due);
@@ -114,14 +113,14 @@ export class Outgoing {
     return wire;
   }
 
-  /** Takes what the receiver of a stream answers. */
+  /** Handles an ACK or NACK. */
   answer(streamId: number, control: Control): void {
     const stream = this.#streams.find(({ sender }) => sender.streamId === streamId);
     if (stream === undefined) return;
     stream.sender.answer(control);
     if (stream.sender.isAcknowledged) this.#forget(stream);
     else if (control.kind === "nack") {
-      // Frames that no packet or queue holds would be asked for again and again.
+      // Count identical NACKs: a frame too large for the path would be requested forever.
       const missing = JSON.stringify(control.missing);
       stream.attempts = missing === stream.missing ? stream.attempts + 1 : 0;
       stream.missing = missing;
@@ -130,7 +129,7 @@ export class Outgoing {
     }
   }
 
-  /** Receivers that have not answered in time are asked, or given up. */
+  /** Probes or abandons streams that have timed out. */
   retry(): void {
     const nowUs = this.#host.clockUs();
     for (const stream of [...this.#streams]) {
@@ -151,7 +150,7 @@ export class Outgoing {
     return this.#streams.reduce((sum, { sender }) => sum + sender.againCount, 0);
   }
 
-  /** Streams of which everything was sent: their receivers have so long to answer. */
+  /** Starts the timeout of fully sent streams, or ends them if retransmission is off. */
   #lookForEnds(): void {
     const { retransmits, retryAfterUs } = this.#network;
     for (const stream of [...this.#streams]) {

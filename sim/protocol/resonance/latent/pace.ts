@@ -1,19 +1,18 @@
 /**
- * Chooses how finely states travel by how long they take: coarser where a state is under way for longer than it takes until the next
- * one, finer where that would still leave time to spare. Loss, interference and a slow link all show in that time.
+ * Adaptive precision: coarser when a state takes longer to transfer than the interval between states, finer when there is headroom.
+ * Transfer time reflects loss, interference and link speed.
  */
 import { GROUP_BYTES, PRECISIONS, type Precision } from "./precision.ts";
 
-/** A finer state may take so much of the time between two: own choice, so that it does not turn back at once. */
+/** Our choice: the fraction of the interval that a finer state may take, for hysteresis. */
 const SPARE = 0.7;
-/** RFC 6298, clause 2: how fast TCP forgets former round trips. */
+/** TCP's RTT smoothing weight (RFC 6298, clause 2). */
 const NEWEST = 1 / 8;
 
-/** As plain data. */
 export type PaceState = {
-  /** Place in {@link PRECISIONS}. */
+  /** Index into {@link PRECISIONS}. */
   readonly level: number;
-  /** Means, µs; 0 before anything was measured. */
+  /** Smoothed transfer time and interval, µs; 0 until measured. */
   readonly takesUs: number;
   readonly everyUs: number;
   readonly lastUs: number;
@@ -25,13 +24,13 @@ export function precisionAt({ level }: PaceState): Precision {
   return PRECISIONS[level];
 }
 
-/** Another state is to be sent. */
+/** Updates the mean interval when a state is queued. */
 export function offered(pace: PaceState, nowUs: number): PaceState {
   const everyUs = pace.lastUs === 0 ? 0 : blended(pace.everyUs, nowUs - pace.lastUs);
   return { ...pace, everyUs, lastUs: nowUs };
 }
 
-/** A state has arrived, or was given up, so long after its first frame. */
+/** Updates the mean transfer time when a state arrives or is abandoned, and adapts the level. */
 export function ended(pace: PaceState, tookUs: number): PaceState {
   const now = { ...pace, takesUs: blended(pace.takesUs, tookUs) };
   const { level, takesUs, everyUs } = now;
@@ -41,7 +40,7 @@ export function ended(pace: PaceState, tookUs: number): PaceState {
   return isEasy ? turned(now, level - 1) : now;
 }
 
-/** States of another precision are expected to take as much longer as they have more bytes. */
+/** Rescales the expected transfer time by the new size. */
 function turned(pace: PaceState, level: number): PaceState {
   const [from, to] = [pace.level, level].map((one) => GROUP_BYTES[PRECISIONS[one]]);
   return { ...pace, level, takesUs: (pace.takesUs * to) / from };

@@ -1,4 +1,4 @@
-/** How finely a state's elements travel, and what is left of them. */
+/** Quantisation of hidden states for transfer, and its error. */
 
 import { fromHalves, toHalves } from "../vframe/half-array.ts";
 import { DTYPE } from "../vframe/layout.ts";
@@ -6,7 +6,7 @@ import type { Tensor, TensorSlices } from "../vframe/message.ts";
 import { tensorValues } from "../vframe/message.ts";
 import { i8Slice, scaledQ4 } from "../vframe/tensor.ts";
 
-/** Finest first: halves, bytes and half bytes. */
+/** Finest first: 16, 8 and 4 bits. */
 export const PRECISIONS = ["f16", "i8", "q4"] as const;
 export type Precision = (typeof PRECISIONS)[number];
 
@@ -22,13 +22,16 @@ export const GROUP_BYTES: Readonly<Record<Precision, number>> = {
   q4: GROUP_ELEMENTS / 2 + HALF_BYTES,
 };
 
-/** What one step of I8 stands for: one scale for a whole state, since a V-Frame's I8 has none of its own. */
+/** The I8 scale for a whole state, since a V-Frame's I8 slice has none. */
 export function stepOf(halves: Uint8Array): number {
   const largest = fromHalves(halves).reduce((most, value) => Math.max(most, Math.abs(value)), 0);
   return largest === 0 ? 1 : largest / I8_LARGEST;
 }
 
-/** A part of a state as it travels. @param step of I8 */
+/**
+ * Encodes float16 elements at a precision.
+ * @param step the I8 scale
+ */
 export function tensorOf(halves: Uint8Array, precision: Precision, step: number): TensorSlices {
   const elements = halves.length / HALF_BYTES;
   if (precision === "f16") return { dtype: DTYPE.f16, shape: [elements], payload: halves };
@@ -37,7 +40,10 @@ export function tensorOf(halves: Uint8Array, precision: Precision, step: number)
   return scaledQ4(values, [elements], elements % GROUP_ELEMENTS === 0 ? GROUP_ELEMENTS : elements);
 }
 
-/** A tensor that came, as halves. @throws FrameError where it has no numbers */
+/**
+ * Decodes a tensor to float16.
+ * @throws FrameError if its values cannot be read
+ */
 export function halvesOf(tensor: Tensor, step: number): Uint8Array {
   const { dtype, payload } = tensor.slice;
   if (dtype === DTYPE.f16) return payload;
@@ -45,7 +51,7 @@ export function halvesOf(tensor: Tensor, step: number): Uint8Array {
   return toHalves(dtype === DTYPE.i8 ? values.map((value) => value * step) : values);
 }
 
-/** By how much a state is off: the length of the difference, in lengths of the true state. */
+/** Relative L2 error of a state. */
 export function errorOf(halves: Uint8Array, truth: Uint8Array): number {
   const [values, trueValues] = [fromHalves(halves), fromHalves(truth)];
   let [off, all] = [0, 0];

@@ -1,4 +1,4 @@
-/** What both ends of a session have in common: who they are, what seals their frames, and the frames of a handshake. */
+/** Configuration, encryption and handshake frames shared by both ends of a latent-stream session. */
 import { bits32, deriveKey, type Key } from "../../../base/chance.ts";
 import { type Agreement, saltOf } from "../handshake/agreement.ts";
 import type { Capabilities } from "../handshake/capabilities.ts";
@@ -13,42 +13,46 @@ import type { ParityPlan } from "../vstream/parity.ts";
 import type { StateSource } from "./latent-state.ts";
 import type { Precision } from "./precision.ts";
 
-/** What carries frames of streams: datagrams, or packets that repeat what is lost, and keep the order (tcp) or not (quic). */
+/** Plain datagrams, or reliable packets ordered globally (tcp) or per stream (quic). */
 export type Transport = "udp" | "tcp" | "quic";
 
-/** What all nodes of a network have in common. Times are µs. */
+/** Configuration shared by all nodes. Times are µs. */
 export interface LatentNetwork {
   readonly key: Key;
   readonly kind: "think" | "cache";
   readonly states: StateSource;
-  /** Elements of a state. */
+  /** Elements per state. */
   readonly elements: number;
-  /** Elements in each frame of it. */
+  /** Elements per frame. */
   readonly chunkElements: Readonly<Record<Precision, number>>;
   readonly precision: Precision | "adaptive";
   readonly parity: ParityPlan | undefined;
   readonly retransmits: boolean;
   readonly transport: Transport;
-  /** Silence in a stream after which its receiver says what is missing. */
+  /** Stream idle time before the receiver sends a NACK. */
   readonly answerAfterUs: number;
-  /** Silence of the receiver after which a sender asks, doubled each time. */
+  /** Timeout before the sender probes; doubles each time. */
   readonly retryAfterUs: number;
-  /** How often it asks before it gives a stream up. */
+  /** Probes before a stream is abandoned. */
   readonly attempts: number;
-  /** Streams that a node sends at a time. */
+  /** Concurrent streams per node. */
   readonly streams: number;
-  /** What a node holds of one sender's streams, bytes. */
+  /** Receive buffer per sender, bytes. */
   readonly heldBytesMax: number;
   readonly compresses: boolean;
   readonly capabilities: Capabilities;
 }
 
-/** The stream that handshakes travel in; states have streams from 1 on. */
+/** Stream ID of handshakes; states use 1 and up. */
 export const HANDSHAKE_STREAM = 0;
-/** Streams of a sealed session: of each, a sealer remembers three counters, and it may have 4096. */
+/** Streams per encrypted session: each uses three of a sealer's 4096 counters. */
 export const SESSION_STREAMS_MAX = 1000;
 
-/** What a node of these settings says of itself. @param dimensions of a hidden state @param hasQ4 whether states may travel so */
+/**
+ * A node's handshake capabilities.
+ * @param dimensions of a hidden state
+ * @param hasQ4 whether Q4 may be used
+ */
 export function capabilitiesOf(dimensions: number, compresses: boolean, seals: boolean, hasQ4 = false): Capabilities {
   const space = { spaceId: "latent-stream", arch: `${dimensions}`, dataSig: "" };
   return {
@@ -65,7 +69,10 @@ export function capabilitiesOf(dimensions: number, compresses: boolean, seals: b
   };
 }
 
-/** A document of the handshake as a frame. @param ordinal its number among the sender's */
+/**
+ * Encodes a handshake document.
+ * @param ordinal the sender's sequence number
+ */
 export function handshakeFrame(document: JsonObject, ordinal: number, { capabilities }: LatentNetwork): Uint8Array {
   return encodeFrame({
     ...sync(document),
@@ -76,28 +83,28 @@ export function handshakeFrame(document: JsonObject, ordinal: number, { capabili
   });
 }
 
-/** Whether bytes begin as a frame of a handshake does. @param bytes of a frame, or the first part of one */
+/** Whether a frame, or its first fragment, belongs to a handshake. */
 export function looksLikeHandshake(bytes: Uint8Array): boolean {
   const isSync = bytes[AT.version] === VERSION && bytes[AT.type] === TYPE.sync && bytes.length >= AT.frameSeq;
   return isSync && new DataView(bytes.buffer, bytes.byteOffset).getUint32(AT.streamId, true) === HANDSHAKE_STREAM;
 }
 
-/** Seals what goes in a direction of a session; undefined where it is not sealed. */
+/** The encryptor for one direction; `undefined` in a plaintext session. */
 export function sealerOf(agreement: Agreement, direction: Direction, key: Key, state?: SealerState) {
   return isSealed(agreement) ? new Sealer(sealedSession(agreement, direction, key), state) : undefined;
 }
 
-/** Opens what comes in a direction of a session; undefined where it is not sealed. */
+/** The decryptor for one direction; `undefined` in a plaintext session. */
 export function openerOf(agreement: Agreement, direction: Direction, key: Key): Opener | undefined {
   return isSealed(agreement) ? new Opener(sealedSession(agreement, direction, key)) : undefined;
 }
 
-/** Whether everything but the handshake has to be sealed. */
+/** Whether all frames except the handshake must be encrypted. */
 export function isSealed({ terms }: Agreement): boolean {
   return terms.crypto !== "none";
 }
 
-/** Whether a frame is in the form that was agreed on: nothing plain is taken in a sealed session. */
+/** False for a plaintext frame in an encrypted session. */
 export function isAsAgreed({ flags }: Pick<FrameHeader, "flags">, agreement: Agreement): boolean {
   return !isSealed(agreement) || (flags & FLAG.xchacha) !== 0;
 }

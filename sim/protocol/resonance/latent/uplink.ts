@@ -1,7 +1,6 @@
 /**
- * The sending end of a session: a handshake with the next machine, then states as streams, several at a time. The next frame
- * is handed over when the one before has left, so that no queue overflows. A stream is done when it is acknowledged, or,
- * without retransmission, when all of it was sent.
+ * Sending end of a latent-stream session: a handshake with the next hop, then several concurrent streams of states. One frame is handed to
+ * the link at a time, so that no queue overflows. A stream ends when acknowledged or, without retransmission, when fully sent.
  */
 import type { Host, PlainData, SendOutcome } from "../../../host.ts";
 import type { Agreement } from "../handshake/agreement.ts";
@@ -17,27 +16,26 @@ import { ended, FIRST_PACE, offered, type PaceState, precisionAt } from "./pace.
 import type { Precision } from "./precision.ts";
 import { handshakeFrame, type LatentNetwork, SESSION_STREAMS_MAX, sealerOf } from "./session.ts";
 
-/** The token of frames of streams: the next one follows when it comes back. */
+/** Send token of stream frames; its outcome triggers the next frame. */
 export const STREAM_TOKEN = 1;
 const HANDSHAKE_TIMER = 1;
 const RETRY_TIMER = 2;
 const PAUSE_TIMER = 4;
 
-/** States that wait at most; more are dropped. Own choice. */
+/** Our choice: queue capacity in states; more are dropped. */
 const WAITING_MAX = 16;
-/** From a handshake in vain to the next: own choice, about as long as it took. */
+/** Our choice: pause after a failed handshake, about its duration. */
 const BEGIN_AGAIN_US = 60_000_000;
-/** After a frame that a full queue dropped: own choice, about as long as a queue of eight frames takes to empty. */
+/** Pause after a queue drop. Our choice: about the time to drain eight frames. */
 const PAUSE_US = 50_000;
 
-/** As plain data. */
 export type UplinkState = {
   readonly initiator: InitiatorState;
-  /** The session that streams are sent in; null where there was none yet. */
+  /** The streams' session; null before the first. */
   readonly agreement: Agreement | null;
   readonly waiting: readonly LatentState[];
   readonly outgoing: OutgoingState;
-  /** Counts on from session to session, so that what comes late of one before belongs to no stream. */
+  /** Not reset between sessions, so that late frames match no new stream. */
   readonly nextStream: number;
   /** Streams of this session so far. */
   readonly opened: number;
@@ -60,12 +58,12 @@ export class Uplink {
   #opened: number;
   #documents: number;
   #pace: PaceState;
-  /** A frame has been handed over and has not left yet. */
+  /** Whether the link has a frame that is not yet sent. */
   #isBusy = false;
 
   /**
-   * @param send how frames of streams travel
-   * @param state what {@link snapshot} gave before
+   * @param send transport for stream frames
+   * @param state a {@link snapshot} to restore
    */
   constructor(host: Host, network: LatentNetwork, send: Host["send"], state?: UplinkState) {
     this.#host = host;
@@ -82,19 +80,19 @@ export class Uplink {
     this.#documents = state?.documents ?? 0;
   }
 
-  /** After a restart: what was under way goes on. */
+  /** Resumes after a restart. */
   start(): void {
     this.#initiator.resume();
     this.#pause();
     this.#pump();
   }
 
-  /** What the next machine agreed to, if anything. */
+  /** The agreement with the next hop, if any. */
   get agreement(): Agreement | undefined {
     return this.#initiator.agreement;
   }
 
-  /** Takes a state to be sent, or drops it where too many wait. */
+  /** Queues a state, or drops it if the queue is full. */
   offer(latent: LatentState): void {
     this.#pace = offered(this.#pace, this.#host.clockUs());
     if (this.#waiting.length >= WAITING_MAX) this.#host.note("crowded-out");
@@ -110,13 +108,13 @@ export class Uplink {
     this.#pump();
   }
 
-  /** What the receiver of a stream answers. */
+  /** Handles an ACK or NACK. */
   hearAnswer(streamId: number, control: Control): void {
     this.#outgoing.answer(streamId, control);
     this.#pump();
   }
 
-  /** A frame of a stream has left, or was dropped: then it is as if it were lost, and the next one waits a little. */
+  /** Sends the next frame; after a drop, which counts as a loss, pauses first. */
   frameEnded(outcome: SendOutcome): void {
     if (outcome === "dropped") this.#host.setTimer(PAUSE_TIMER, PAUSE_US);
     else {
@@ -156,7 +154,6 @@ export class Uplink {
     return precision === "adaptive" ? precisionAt(this.#pace) : precision;
   }
 
-  /** A stream is done with. */
   readonly #ended = (tookUs: number): void => {
     const { level } = this.#pace;
     if (this.#network.precision !== "adaptive") return;
@@ -168,7 +165,7 @@ export class Uplink {
     return this.#waiting.length + this.#outgoing.latents.length > 0;
   }
 
-  /** Sends the next frame, if there is one and none is on its way out. */
+  /** Sends the next frame if the link is idle. */
   #pump(): void {
     const { agreement } = this;
     if (agreement === undefined) this.#agree();
@@ -181,19 +178,17 @@ export class Uplink {
     else this.#host.setTimer(RETRY_TIMER, Math.max(0, dueUs - this.#host.clockUs()));
   }
 
-  /** Begins a handshake where something waits and none is under way. */
   #agree(): void {
     const { state } = this.#initiator;
     const isLost = state.phase === "failed" && state.why === "session-lost";
     if (this.#hasWork && (state.phase === "idle" || isLost)) this.#initiator.begin();
   }
 
-  /** After a handshake in vain: a while later there is another one, if there is something to send. */
   #pause(): void {
     if (this.#initiator.state.phase === "failed") this.#host.setTimer(HANDSHAKE_TIMER, BEGIN_AGAIN_US);
   }
 
-  /** A new session: streams of the one before are begun anew, since their frames belong to that one only. */
+  /** Restarts the active streams, whose frames are bound to the old session. */
   #renew(agreement: Agreement): void {
     this.#waiting = [...this.#outgoing.latents, ...this.#waiting];
     this.#agreement = agreement;
@@ -205,7 +200,7 @@ export class Uplink {
   #sendNext(): void {
     while (this.#outgoing.latents.length < this.#network.streams && this.#waiting.length > 0) {
       if (this.#sealer !== undefined && this.#opened === SESSION_STREAMS_MAX) {
-        // A sealer remembers no more streams: the next ones need another salt.
+        // The sealer's stream limit is reached: start a session with a new salt.
         if (this.#outgoing.latents.length === 0) this.#initiator.begin();
         break;
       }

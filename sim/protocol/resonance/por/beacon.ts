@@ -1,8 +1,7 @@
 /**
- * A beacon: a V-Frame that tells how many cycles a node has lived. It is a Think frame, for that is the state of the oscillator,
- * and lives in a space of its own, so that others refuse it and no other frame is taken for one. Its one I8 slice holds, as of
- * the instant of sending, the part of a cycle (u32, in 2⁻³²), the whole cycles (u32), whether it asks for an answer (u8, 0 or
- * 1), and four bytes of room for the time stamp of the link layer.
+ * Phase beacon codec. A beacon is a Think V-Frame with its own space hash, so that it is never confused with other frames. Its I8 slice
+ * holds the sender's cycle count at send time as fraction (u32, in 2⁻³²) and whole cycles (u32), a reply-request flag (u8), and four bytes
+ * for the link layer's timestamp.
  */
 import { stored } from "../../../base/stored.ts";
 import { FrameMemo } from "../../mesh/frame-memo.ts";
@@ -19,22 +18,24 @@ const STEPS = UINT32_MAX + 1;
 /** Two words, a byte, and the time stamp. */
 const PAYLOAD_BYTES = 13;
 
-/** What a beacon says. */
 export interface Beacon {
-  /** The sender's age when it asked for the beacon to be sent; not whole. */
+  /** The sender's fractional cycle count when it queued the beacon. */
   readonly cycles: number;
-  /** Whether it needs to hear someone. */
+  /** Whether it requests a reply. */
   readonly isAsking: boolean;
-  /** Its ordinal among the sender's. */
+  /** Sequence number. */
   readonly ordinal: number;
 }
 
-/** The space of phases of one period: beacons of another are refused. */
+/** The space hash for a period; beacons of other periods are rejected. */
 export function phaseSpace(periodUs: number): number {
   return spaceHash32({ spaceId: "por", arch: "cycles", dataSig: `${periodUs}` });
 }
 
-/** The bytes of a beacon. @param space what {@link phaseSpace} gave */
+/**
+ * Encodes a beacon.
+ * @param space from {@link phaseSpace}
+ */
 export function encodeBeacon({ cycles, isAsking, ordinal }: Beacon, space: number): Uint8Array {
   const payload = new Uint8Array(PAYLOAD_BYTES);
   const view = new DataView(payload.buffer);
@@ -51,15 +52,15 @@ export function encodeBeacon({ cycles, isAsking, ordinal }: Beacon, space: numbe
   });
 }
 
-/** Whether bytes are a V-Frame that is for no other part of the stack. */
+/** Whether bytes are a V-Frame that belongs to no other layer. */
 export function looksLikeBeacon(frame: Uint8Array): boolean {
   const stream = streamOf(frame);
   return stream >= 0 && stream !== STREAM.events && !isAnchorExchange(stream);
 }
 
 /**
- * The beacon in these bytes.
- * @throws FrameError for anything else, beacons of another space included
+ * Decodes a beacon.
+ * @throws FrameError for anything else, including beacons of another space
  */
 export function decodeBeacon(frame: Uint8Array, space: number): Beacon {
   const decoded = decodeFrame(frame, { spaceHash32: space });
@@ -80,7 +81,7 @@ export function decodeBeacon(frame: Uint8Array, space: number): Beacon {
   };
 }
 
-/** Beacons of one period, each decoded once, however many hear it. */
+/** Caching decoder for the beacons of one period. */
 export class BeaconSpace extends FrameMemo<Beacon, FrameError> {
   readonly hash: number;
 
@@ -91,7 +92,7 @@ export class BeaconSpace extends FrameMemo<Beacon, FrameError> {
   }
 }
 
-/** The spaces that the nodes of a network share: mostly one, their radios having one interval. */
+/** A network's decoders by period; usually there is only one. */
 export class BeaconSpaces {
   readonly #byPeriod = new Map<number, BeaconSpace>();
 

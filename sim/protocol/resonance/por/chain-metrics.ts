@@ -1,14 +1,12 @@
 /**
- * What the published engine measures of a chain (por_core/metrics.py), and the score made of it.
- *
- * Sums run from the first value to the last; the reference's library sums in another order, so these agree with it to about
+ * The published engine's chain metrics (por_core/metrics.py) and score. The reference sums in another order, so results agree to about
  * twelve digits.
  */
 
 /** Weights of the score: stability, coherence, and the absence of drift (benchmarks/configs: w1, w2, w3). */
 export const SCORE_WEIGHTS = [0.4, 0.3, 0.3] as const;
 
-/** One less the population variance of the differences between neighbours, at least 0. */
+/** 1 minus the population variance of neighbour differences, at least 0. */
 export function stability(chain: ArrayLike<number>): number {
   const count = chain.length - 1;
   if (count < 1) return 1;
@@ -23,7 +21,7 @@ export function stability(chain: ArrayLike<number>): number {
   return Math.max(0, 1 - squares / count);
 }
 
-/** The size of the autocorrelation at lag 1, as a share of that at lag 0; 0 for a chain of equal values. */
+/** Magnitude of the normalised lag-1 autocorrelation; 0 for a constant chain. */
 export function coherence(chain: ArrayLike<number>): number {
   let sum = 0;
   for (let i = 0; i < chain.length; i++) sum += chain[i];
@@ -38,7 +36,7 @@ export function coherence(chain: ArrayLike<number>): number {
   return atZero === 0 ? 0 : Math.abs(atOne / atZero);
 }
 
-/** Root of the mean square of what a step changed. Own definition: the published texts name a phase drift and define none. */
+/** RMS change in one step. Our definition: the published texts name phase drift but do not define it. */
 export function phaseDrift(before: ArrayLike<number>, after: ArrayLike<number>): number {
   let squares = 0;
   for (let i = 0; i < after.length; i++) {

@@ -1,13 +1,11 @@
 /**
- * The Proof-of-Resonance chain: values along a line that noise drives apart and averaging pulls together.
- *
- * Source: SemeAIPletinnya/proof-of-resonance-online, por_core/phase_lock.py and simulator.py. The order of operations is
- * that of the reference, so that the same start and the same noise give the same doubles. Its ends are never averaged: they
- * walk at random, and only the deviation from the chord between them settles.
+ * The Proof-of-Resonance chain and its metrics: a line of values perturbed by noise and smoothed by local averaging.
+ * Source: SemeAIPletinnya/proof-of-resonance-online, por_core/phase_lock.py and simulator.py. Operations run in the reference's order, so
+ * equal inputs give identical doubles. The ends are never averaged: they random-walk, and only the deviation from the chord between them
+ * settles.
  */
-/** What a chain is run with. */
 export interface ChainSettings {
-  /** Share s of the way to the local mean that a value goes in a step. */
+  /** Fraction s of the distance to the local mean moved per step. */
   readonly strength: number;
   /** Standard deviation of the noise that each value gets in each step. */
   readonly noise: number;
@@ -17,7 +15,7 @@ export interface ChainSettings {
 export const REFERENCE: ChainSettings = { strength: 0.15, noise: 0.03 };
 export const REFERENCE_LENGTH = 64;
 
-/** Pulls every interior value towards the mean of itself and its two neighbours, all by their old values; ends stay. */
+/** Moves each interior value towards its three-point mean, all simultaneously; the ends stay fixed. */
 export function lockChain(chain: Float64Array, strength: number): Float64Array {
   const locked = chain.slice();
   for (let i = 1; i < chain.length - 1; i++) {
@@ -28,9 +26,8 @@ export function lockChain(chain: Float64Array, strength: number): Float64Array {
 }
 
 /**
- * One step: noise first, then locking.
- * @param noise what is added to each value
- * @throws RangeError where there is not one noise value for each of the chain
+ * One step: adds noise, then smooths.
+ * @throws RangeError if `noise` and `chain` differ in length
  */
 export function stepChain(chain: Float64Array, noise: ArrayLike<number>, strength: number): Float64Array {
   if (noise.length !== chain.length)
@@ -41,7 +38,7 @@ export function stepChain(chain: Float64Array, noise: ArrayLike<number>, strengt
   );
 }
 
-/** A chain that is stepped, with the draws that its host gives it. */
+/** A chain with its own noise source. */
 export class ResonanceChain {
   readonly settings: ChainSettings;
   #values: Float64Array;
@@ -49,8 +46,8 @@ export class ResonanceChain {
   readonly #normal: () => number;
 
   /**
-   * @param normal draws from the standard normal distribution
-   * @param values where it starts
+   * @param normal standard normal generator
+   * @param values initial values
    */
   constructor(settings: ChainSettings, normal: () => number, values: Float64Array) {
     this.settings = settings;
@@ -58,7 +55,10 @@ export class ResonanceChain {
     this.#values = values.slice();
   }
 
-  /** A chain of `length` values drawn evenly from [−1, 1). @param uniform draws in [0, 1) */
+  /**
+   * A chain of `length` values, uniform in [−1, 1).
+   * @param uniform generator in [0, 1)
+   */
   static drawn(settings: ChainSettings, length: number, uniform: () => number, normal: () => number): ResonanceChain {
     return new ResonanceChain(
       settings,
@@ -67,12 +67,12 @@ export class ResonanceChain {
     );
   }
 
-  /** The values now. They must not be changed. */
+  /** The current values; do not modify. */
   get values(): Float64Array {
     return this.#values;
   }
 
-  /** The values before the last step, or those now where there was none. */
+  /** The values before the last step; initially the current ones. */
   get before(): Float64Array {
     return this.#before ?? this.#values;
   }

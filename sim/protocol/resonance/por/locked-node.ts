@@ -1,18 +1,18 @@
-/** A node of any protocol that also keeps its phase: beacons are the lock's, everything else is the protocol's own. */
+/** Adds phase locking to any protocol's node: beacons go to the lock, everything else to the wrapped node. */
 import type { Address, Host, PlainData, Protocol, ProtocolNode, SendOutcome } from "../../../host.ts";
 import { NodeLayer } from "../node-layer.ts";
 import { looksLikeBeacon } from "./beacon.ts";
 import { BEACON_TIMER, BEACON_TOKEN, PhaseLock, type PhaseNetwork, type PhaseState } from "./phase-lock.ts";
 import { RootLock, type RootState } from "./root-lock.ts";
 
-/** Both states, side by side. A node that restarts has no phase. */
+/** `phase` is null after a restart. */
 export type LockedState = { readonly phase: PhaseState | RootState | null; readonly protocol: PlainData };
 
 export class LockedNode extends NodeLayer {
   protected readonly inner: ProtocolNode;
   readonly #lock: PhaseLock | RootLock;
 
-  /** @param inner of a protocol that uses neither {@link BEACON_TIMER} nor {@link BEACON_TOKEN}, and opens no streams */
+  /** @param inner must not use {@link BEACON_TIMER}, {@link BEACON_TOKEN} or streams */
   constructor(inner: ProtocolNode, lock: PhaseLock | RootLock) {
     super();
     this.inner = inner;
@@ -45,7 +45,7 @@ function lockOf(host: Host, network: PhaseNetwork, state?: PhaseState | RootStat
   return new PhaseLock(host, network, state as PhaseState | undefined);
 }
 
-/** A protocol whose nodes also keep their phase. */
+/** Wraps a protocol so that its nodes are phase-locked. */
 export function locked(protocol: Protocol, network: PhaseNetwork): Protocol {
   const { identityIn, storedOf } = protocol;
   return {

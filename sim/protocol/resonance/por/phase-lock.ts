@@ -1,17 +1,13 @@
 /**
- * Phase locking: a node tells in beacons how many cycles it has lived, follows those that it hears, and, once all are in step,
- * tells its radio so.
- *
- * Who hears a neighbour that is ahead by more than the guard takes over its count: the phase of the eldest node crosses the
- * network at the pace of a flood. Coupling by itself spreads as heat does, in a time that grows with the square of the
- * hops, and around a ring it can lock into a twist (D. Wiley, S. Strogatz, M. Girvan, Chaos 16, 2006). Within the guard a
- * node moves by its rule, once a round (pulses move it as they come), and learns by how much its clock is fast or slow: a
- * controller with a proportional and an integral part.
- *
- * A round ends at a random time around its interval, short while the node is out of step and then ever longer. A node then sends its beacon, unless
- * it has heard enough that agree (as in Trickle, RFC 6206): so as many are on the air however many are in reach. One that heard
- * nobody says so, and is answered. It is in step after three rounds in which nobody was off by more than half the guard.
- * All of this is own choice: the published engine couples a chain in one program and defines no network.
+ * Distributed phase locking: nodes exchange cycle counts in beacons, and pass the locked phase to their radios.
+ * A node adopts the count of any neighbour ahead by more than the guard, so the oldest node's phase spreads like a flood. Coupling alone
+ * would converge in time quadratic in the hop count and can lock into a twisted state on a ring (D. Wiley, S. Strogatz, M. Girvan, Chaos
+ * 16, 2006). Within the guard, the coupling rule and a clock-rate estimate form a PI controller, updated once per round (on each beacon for
+ * pulses).
+ * Rounds are jittered, short while unlocked and then ever longer. As in Trickle (RFC 6206), a node suppresses its beacon after hearing
+ * enough consistent ones. A node that hears nobody requests a reply. It is locked after three rounds with all neighbours within half the
+ * guard.
+ * The design is ours: the published engine couples a chain in one process and defines no network.
  */
 import type { Host } from "../../../host.ts";
 import { FrameError } from "../vframe/frame-error.ts";
@@ -19,37 +15,36 @@ import { type Beacon, type BeaconSpace, type BeaconSpaces, encodeBeacon } from "
 import { type CouplingRule, kuramotoShift, meanShift, pulseShift } from "./coupling.ts";
 import { fraction } from "./phase.ts";
 
-/** What all nodes of a network have in common. Times are µs. */
+/** Configuration shared by all nodes. Times are µs. */
 export interface PhaseNetwork {
   readonly rule: CouplingRule;
-  /** Of the coupling; what it means is the rule's. */
+  /** Coupling strength; its meaning depends on the rule. */
   readonly strength: number;
-  /** Between two rounds of a node that has been in step for long. */
+  /** Longest round interval, reached when locked. */
   readonly beaconUs: number;
-  /** The same of one that is not in step. */
+  /** Round interval while unlocked. */
   readonly searchUs: number;
-  /** How far neighbours may be off while a node counts itself in step. */
+  /** Largest neighbour offset that still counts as locked. */
   readonly guardUs: number;
-  /** Of the oscillator, where the radio does not say how often it looks at the channel. */
+  /** Oscillator period, unless the radio has a channel check interval. */
   readonly periodUs: number;
-  /** What all nodes read beacons with. */
+  /** Shared beacon decoders. */
   readonly spaces: BeaconSpaces;
 }
 
-/** A node's phase lock as plain data. */
 export type PhaseState = {
-  /** When its count was zero by its clock, not whole, as of a time of that clock, from where on it moves at a rate. */
+  /** Local time of cycle zero as estimated at `asOfUs`; it drifts at `rate`. */
   originUs: number;
   asOfUs: number;
   rate: number;
-  /** When the round began, and when it ends. */
+  /** Start and end of the round. */
   roundUs: number;
   roundEndUs: number;
-  /** By how much those were ahead that were heard in this round and agree within the guard. */
+  /** Leads of this round's neighbours within the guard. */
   aheadUs: number[];
-  /** How many agreed since the round began, or since somebody asked for a beacon. */
+  /** Consistent beacons since the round began or a reply was requested. */
   agreeing: number;
-  /** Whether its next beacon is for somebody who may sleep at another phase. */
+  /** Whether the next beacon must reach a node that may wake at another phase. */
   isCalled: boolean;
   steadyRounds: number;
   silentRounds: number;
@@ -58,26 +53,26 @@ export type PhaseState = {
 
 /** The timer of the next round. */
 export const BEACON_TIMER = 64;
-/** The token of beacons: what becomes of them does not matter. */
+/** Send token of beacons. */
 export const BEACON_TOKEN = -64;
 
-/** A round takes its interval, and up to so much of it more or less, so that other nodes speak first each time. Own choice. */
+/** Our choice: relative jitter of a round's length, so that different nodes send first. */
 const SPREAD = 0.5;
-/** Beacons heard in a round that make one's own needless. Own choice. */
+/** Our choice: consistent beacons per round that suppress the node's own. */
 const ENOUGH = 3;
-/** Rounds without anyone off before a node counts itself in step. Own choice: one may be luck. */
+/** Our choice: steady rounds needed to lock, since one may be luck. */
 const STEADY_ROUNDS = 3;
-/** Of the interval between beacons: enough from a second to a day. */
+/** Enough interval doublings to go from a second to a day. */
 const DOUBLINGS_MAX = 17;
-/** Rounds without an answer after which a node is alone. Own choice: three beacons may be lost. */
+/** Our choice: silent rounds before the lock is lost; tolerates three lost beacons. */
 const SILENT_ROUNDS = 3;
-/** Between two corrections of the radio's rhythm at most, µs. Own choice: clocks of ±100 ppm part by 2 ms. */
+/** Longest time between updates of the radio's schedule. Our choice: clocks of ±100 ppm diverge by 2 ms. */
 export const CORRECTION_US = 10_000_000;
-/** How much of a difference in rate is made up for in a round. Own choice. */
+/** Our choice: fraction of the rate error corrected per round. */
 const RATE_SHARE = 0.2;
-/** Of the correction: a crystal is hardly further off. Own choice. */
+/** Our choice: limit on the rate correction, beyond a crystal's tolerance. */
 const RATE_MAX = 200e-6;
-/** Beacons that are remembered in a round at most. Own choice: their mean is as good. */
+/** Our choice: beacons stored per round, enough for their mean. */
 const HEARD_MAX = 256;
 
 /** A new node begins at a random phase. */
@@ -100,9 +95,9 @@ export class PhaseLock {
   readonly #periodUs: number;
   readonly #state: PhaseState;
 
-  /** @param state what {@link snapshot} gave before, or `undefined` for a new node */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: PhaseNetwork, state?: PhaseState) {
-    // The radio's own, so that a beat can be a channel check, or the network's.
+    // Prefer the radio's check interval, so that cycles coincide with channel checks.
     this.#periodUs = host.timing?.checkIntervalUs ?? network.periodUs;
     this.#host = host;
     this.#network = network;
@@ -119,14 +114,13 @@ export class PhaseLock {
     this.#endRoundSoon();
   }
 
-  /** A frame arrived that looks like a beacon. */
   onFrame(frame: Uint8Array, ageUs: number | undefined): void {
     const beacon = this.#space.look(frame);
     if (beacon instanceof FrameError) this.#host.note("malformed");
     else this.#hear(beacon, ageUs ?? 0);
   }
 
-  /** The round ends; or the radio's rhythm is corrected, which keeps to the node's clock. */
+  /** Ends the round, or corrects the radio's schedule for clock drift. */
   onTimer(): void {
     if (this.#host.clockUs() < this.#state.roundEndUs) {
       this.#tellRhythm();
@@ -150,7 +144,7 @@ export class PhaseLock {
     this.#setTimer();
   }
 
-  /** Doubles with each steady round: the longer it is, the better a node has to know how its clock runs. */
+  /** Doubles with each steady round, as the rate estimate improves. */
   get #intervalUs(): number {
     const { beaconUs, searchUs } = this.#network;
     const doublings = Math.max(0, this.#state.steadyRounds - STEADY_ROUNDS + 1);
@@ -161,7 +155,6 @@ export class PhaseLock {
     this.#host.setTimer(BEACON_TIMER, Math.min(CORRECTION_US, this.#state.roundEndUs - this.#host.clockUs()));
   }
 
-  /** The beacon is out. */
   onSent(): void {
     if (!this.#state.isCalled) return;
     this.#state.isCalled = false;
@@ -182,7 +175,7 @@ export class PhaseLock {
       return;
     }
     const isBehind = aheadUs < -guardUs;
-    // Who is out of step speaks soon anyway.
+    // An unlocked node sends soon anyway.
     if (this.isInStep && (isAsking || isBehind)) this.#answer();
     else if (!isBehind) this.#state.agreeing++;
     if (isBehind) return;
@@ -192,7 +185,7 @@ export class PhaseLock {
     this.#tellRhythm();
   }
 
-  /** Takes over the count of someone who is ahead, and passes it on. */
+  /** Adopts a leading neighbour's count and rebroadcasts it soon. */
   #join(otherUs: number): void {
     if (this.isInStep) this.#host.note("out-of-step");
     this.#state.originUs = otherUs;
@@ -204,7 +197,7 @@ export class PhaseLock {
     this.#endRoundSoon();
   }
 
-  /** Somebody near is behind, or hears nobody. */
+  /** Replies to a neighbour that lags or hears nobody. */
   #answer(): void {
     if (this.#state.isCalled) return;
     this.#state.isCalled = true;
@@ -226,7 +219,7 @@ export class PhaseLock {
     const ahead = this.#state.aheadUs.map((aheadUs) => aheadUs / this.#periodUs);
     if (rule !== "pulse") this.#advance(rule === "mean" ? meanShift(strength, ahead) : kuramotoShift(strength, ahead));
     if (!this.isInStep) return;
-    // What they were ahead by has come about since the last round.
+    // The leads have accumulated since the last round.
     const gainedUs = meanShift(RATE_SHARE, this.#state.aheadUs);
     const rate = this.#state.rate - gainedUs / Math.max(this.#host.clockUs() - this.#state.roundUs, this.#intervalUs);
     this.#state.rate = Math.max(-RATE_MAX, Math.min(RATE_MAX, rate));
@@ -241,7 +234,7 @@ export class PhaseLock {
   #judge(): void {
     const wasInStep = this.isInStep;
     if (this.#state.aheadUs.length === 0) {
-      // A round that was cut short for somebody says nothing.
+      // A round cut short for a reply does not count as silent.
       if (!this.#state.isCalled) this.#state.silentRounds = Math.min(SILENT_ROUNDS, this.#state.silentRounds + 1);
       if (this.#state.silentRounds === SILENT_ROUNDS) this.#state.steadyRounds = 0;
     } else {

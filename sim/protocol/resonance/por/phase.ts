@@ -1,27 +1,26 @@
-/** Phases of oscillators, as shares of a cycle: how far apart they are, and how well many of them agree. */
+/** Phase arithmetic in cycles: wrapping and the Kuramoto order parameter. */
 import { angleOf, cos, sin, TWO_PI } from "../../../base/maths.ts";
 
-/** A difference of phases, in cycles, brought into [−½, ½). */
+/** Wraps a phase difference into [−½, ½) cycles. */
 export function wrap(cycles: number): number {
   return cycles - Math.floor(cycles + 0.5);
 }
 
-/** A phase, in cycles, brought into [0, 1). */
+/** Wraps a phase into [0, 1) cycles. */
 export function fraction(cycles: number): number {
   const part = cycles - Math.floor(cycles);
-  // What lies just below a whole cycle may round up to it.
+  // A value just below a whole cycle may round up to 1.
   return part === 1 ? 0 : part;
 }
 
-/** What many phases have in common. */
 export interface Agreement {
-  /** Kuramoto's r = |mean of e^{iφ}|: 1 in step, near 0 where phases are spread evenly. NaN of none. */
+  /** Kuramoto's r = |mean of e^{iφ}|: 1 in synchrony, near 0 for uniform phases, NaN if empty. */
   readonly orderParameter: number;
-  /** The phase of that mean, in [0, 1) cycles; NaN where there is none. */
+  /** The phase of that mean, in [0, 1) cycles; NaN if undefined. */
   readonly meanPhase: number;
 }
 
-/** The agreement of phases given in cycles (Y. Kuramoto 1975; S. Strogatz, Physica D 143, 2000). */
+/** Order parameter and mean of phases in cycles (Y. Kuramoto 1975; S. Strogatz, Physica D 143, 2000). */
 export function agreementOf(phases: ArrayLike<number>): Agreement {
   let x = 0;
   let y = 0;

@@ -1,4 +1,4 @@
-/** Proof-of-Resonance alone, so that a run shows what phase locking costs. */
+/** `por`: Proof-of-Resonance without other traffic, to measure the cost of phase locking. */
 
 import type { Host, PlainData, Protocol } from "../../../host.ts";
 import { FORWARDING_FACTS } from "../../mesh/facts.ts";
@@ -7,7 +7,7 @@ import { defineProtocol } from "../../mesh/protocol-model.ts";
 import { locked } from "./locked-node.ts";
 import { PHASE_FACTS, phaseNetworkOf, phaseNotes, phaseParameters } from "./settings.ts";
 
-/** A node that senses, says and forwards nothing. */
+/** A node that sends nothing. */
 class SilentNode extends FrameNode {
   readonly #host: Host;
 

@@ -1,27 +1,24 @@
 /**
- * Time synchronisation by floods from one root, for comparison: what FTSP does (M. Maróti et al., SenSys 2004), with the numbers
- * of its authors' code (tinyos/tinyos-main, tos/lib/ftsp/TimeSyncP.nc).
- *
- * The root tells its time at regular intervals, numbered; every other node notes the first beacon of each number that it
- * hears, draws a line through the last eight, which corrects its clock's rate too, and tells the root's time by that line.
- * Unlike there, the root is the gateway, and nobody is elected in its place.
+ * Baseline time synchronisation by FTSP (M. Maróti et al., SenSys 2004), with the constants of its authors' code (tinyos/tinyos-main,
+ * tos/lib/ftsp/TimeSyncP.nc).
+ * The root floods its time periodically with a sequence number. Other nodes record the first beacon of each flood, fit offset and rate by
+ * regression over the last eight, and rebroadcast the estimate. Unlike in FTSP, the gateway is always the root; there is no election.
  */
 import type { Host } from "../../../host.ts";
 import { FrameError } from "../vframe/frame-error.ts";
 import { type BeaconSpace, encodeBeacon } from "./beacon.ts";
 import { BEACON_TIMER, BEACON_TOKEN, CORRECTION_US, type PhaseNetwork } from "./phase-lock.ts";
 
-/** Points that the line goes through, and how many a node needs to tell the time, and to be in step. */
+/** Regression table size, and the points needed to send and to count as locked. */
 const POINTS_MAX = 8;
 const POINTS_TO_SEND = 3;
 const POINTS_TO_LOCK = 4;
-/** Cycles are counted from a multiple of so many: a beacon has room for no more. */
+/** The beacon's cycle count wraps at 2^32. */
 const CYCLES_MAX = 4_294_967_296;
 
-/** When the root's count was zero by the node's clock, as of a time of that clock. They part as the clocks do. µs. */
+/** A sample: the local time of the root's cycle zero, as seen at `atUs`. */
 type Point = { readonly atUs: number; readonly originUs: number };
 
-/** A node's state as plain data. */
 export type RootState = {
   readonly points: readonly Point[];
   readonly ordinal: number;
@@ -37,15 +34,15 @@ export class RootLock {
   readonly #periodUs: number;
   /** Oldest first. */
   #points: readonly Point[];
-  /** Of the last flood that it heard of, or began. */
+  /** Sequence number of the latest flood. */
   #ordinal: number;
   /** When its next beacon is due. */
   #beaconUs: number;
   #isSending: boolean;
-  /** That it began, as the root. */
+  /** Floods started, as the root. */
   #floods: number;
 
-  /** @param state what {@link snapshot} gave before, or `undefined` for a new node */
+  /** @param state a {@link snapshot} to restore */
   constructor(host: Host, network: PhaseNetwork, state?: RootState) {
     this.#periodUs = host.timing?.checkIntervalUs ?? network.periodUs;
     this.#host = host;
@@ -77,7 +74,7 @@ export class RootLock {
     this.#tellRhythm();
   }
 
-  /** Between beacons it corrects its radio's rhythm, which keeps to the node's clock. */
+  /** Sends a beacon if due, and corrects the radio's schedule for clock drift. */
   onTimer(): void {
     const nowUs = this.#host.clockUs();
     const { beaconUs } = this.#network;
@@ -108,13 +105,13 @@ export class RootLock {
     return (this.#host.isGateway ? this.#floods : this.#points.length) >= POINTS_TO_LOCK;
   }
 
-  /** When the root's count was zero by this clock, as of now. Where nothing was heard, nobody asks. */
+  /** Estimated local time of the root's cycle zero. Non-root nodes need at least one point. */
   #originUs(nowUs: number): number {
     const cycle = CYCLES_MAX * this.#periodUs;
     if (this.#host.isGateway) return Math.floor(nowUs / cycle) * cycle;
     const count = this.#points.length;
     const [first] = this.#points;
-    // Differences first: the squares of times since 1970 have more digits than a number.
+    // Centre first: squares of epoch times would lose precision.
     const at = this.#points.reduce((sum, { atUs }) => sum + (atUs - first.atUs), 0) / count;
     const origin = this.#points.reduce((sum, { originUs }) => sum + (originUs - first.originUs), 0) / count;
     let squares = 0;
@@ -128,7 +125,7 @@ export class RootLock {
     return first.originUs + origin + rate * (nowUs - first.atUs - at);
   }
 
-  /** Beacons are for those, too, who sleep at another phase. */
+  /** No guard while sending, so that beacons also reach nodes that wake at another phase. */
   #tellRhythm(): void {
     if (!this.#host.isGateway && this.#points.length === 0) return;
     const guardUs = this.#isSending || !this.#isInStep ? undefined : this.#network.guardUs;
@@ -136,7 +133,7 @@ export class RootLock {
   }
 
   #sendBeacon(nowUs: number): void {
-    // The root's clock numbers its floods, so that a restart begins no other count.
+    // Sequence numbers come from the root's clock, so they survive a restart.
     if (this.#host.isGateway) {
       this.#ordinal = Math.floor(nowUs / this.#network.beaconUs);
       this.#floods++;

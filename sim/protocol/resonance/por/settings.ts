@@ -1,4 +1,4 @@
-/** What a scenario may set about phase locking. */
+/** Settings of Proof-of-Resonance phase locking, and the stand-alone `por` protocol. */
 import { describe, type Values } from "../../../base/parameters.ts";
 import type { Facts } from "../../mesh/facts.ts";
 import { BeaconSpaces } from "./beacon.ts";
@@ -61,7 +61,7 @@ export const PHASE_FACTS = {
   "out-of-step": "its neighbours' phases no longer are within its guard",
 } as const satisfies Facts;
 
-/** The network of these settings. */
+/** Builds the configuration shared by all nodes. */
 export function phaseNetworkOf(settings: Values<typeof phaseParameters>): PhaseNetwork {
   const { coupling, strength, beacon, search, guard, period } = settings;
   return {
@@ -75,7 +75,7 @@ export function phaseNetworkOf(settings: Values<typeof phaseParameters>): PhaseN
   };
 }
 
-/** Said of a node's phase locking. */
+/** Describes the phase locking for the user. */
 export function phaseNotes({ coupling, beacon, guard }: Values<typeof phaseParameters>): string[] {
   const every = `every ${beacon / 1e6} s`;
   const within = `with neighbours within ${guard / 1000} ms`;

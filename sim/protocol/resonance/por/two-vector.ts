@@ -1,10 +1,9 @@
 /**
- * Two vectors that approach each other.
- *
+ * The published two-vector demonstration: linear convergence of two vectors.
  * Source: SemeAIPletinnya/proof-of-resonance-online, por_multimodal/resonance_mm.py.
  */
 
-/** Where two vectors got to, and how far apart they were after each step. */
+/** The final vectors, and their distance after each step. */
 export interface Resonated {
   readonly a: Float64Array;
   readonly b: Float64Array;
@@ -12,9 +11,9 @@ export interface Resonated {
 }
 
 /**
- * Moves both vectors towards each other by `alpha` of their difference, `steps` times: after k steps they are
- * |1 − 2α|ᵏ of their first distance apart. Above α = 1 they flee from each other.
- * @throws RangeError where they are not equally long
+ * Moves both vectors towards each other by `alpha` times their difference, `steps` times. The distance scales by |1 − 2α| per step, so α >
+ * 1 diverges.
+ * @throws RangeError if their lengths differ
  */
 export function resonate(first: ArrayLike<number>, second: ArrayLike<number>, alpha: number, steps: number): Resonated {
   if (first.length !== second.length)

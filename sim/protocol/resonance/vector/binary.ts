@@ -1,6 +1,6 @@
 /**
- * `binary`: sign bits, eight components a byte, the first in the lowest bit: 1 is a positive component, 0 any other (the
- * reference encoder's `vectors > 0`). Bipolar vectors survive; magnitudes and zeros do not. Unused bits are 0.
+ * `binary`: one sign bit per component, LSB first; 1 means positive (the reference encoder's `vectors > 0`). Lossless only for bipolar
+ * vectors. Unused bits are 0.
  */
 import { type Packing, requireLength, VectorError } from "./packing.ts";
 

@@ -1,4 +1,4 @@
-/** The packings that a network may agree on. A new one is one new file, one import and one line here. */
+/** The vector packings (ternary, binary, integer and floating-point) by scenario name. */
 import { binary } from "./binary.ts";
 import { f16, float32 } from "./floats.ts";
 import { i8 } from "./i8.ts";

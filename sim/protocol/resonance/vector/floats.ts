@@ -1,12 +1,11 @@
-/** Packings of IEEE 754 floating-point numbers, little-endian. */
+/** Little-endian IEEE 754 packings. */
 import { fromHalf, toHalf } from "./half.ts";
 import { type Packing, requireLength, VectorError } from "./packing.ts";
 
-/** One precision. */
 interface Float {
   readonly name: string;
   readonly bytes: number;
-  /** Writes the nearest such number. */
+  /** Writes the nearest representable value. */
   write(view: DataView, at: number, value: number): void;
   read(view: DataView, at: number): number;
 }
@@ -27,7 +26,7 @@ export const float32: Packing = packingOf("Single-precision floats, 4 bytes a co
   read: (view, at) => view.getFloat32(at, true),
 });
 
-/** What rounds beyond the largest number is `not-representable`, as is NaN; bytes that are infinite or NaN are a `bad-code`. */
+/** Overflow and NaN are `not-representable` on encoding; non-finite values are a `bad-code` on decoding. */
 function packingOf(summary: string, float: Float): Packing {
   return {
     summary,

@@ -8,12 +8,12 @@ const FRACTION_BITS = 10;
 const BIAS_DIFFERENCE = 127 - 15;
 /** Half-precision bits of +∞: all exponent bits. */
 const INFINITY_BITS = 0x7c00;
-/** Subnormal halves are whole multiples of 2^-24. */
+/** Subnormals are multiples of 2^-24. */
 const SUBNORMAL_UNIT = 1 / 16_777_216;
-/** The smallest normal half, 2^-14. */
+/** 2^-14. */
 const SMALLEST_NORMAL = 1 / 16_384;
 
-/** The 16 bits of the half nearest to the single nearest to `value`, ties to even. NaN becomes the quiet NaN 7e00. */
+/** Converts to float16 bits via float32, ties to even. NaN becomes the quiet NaN 7e00. */
 export function toHalf(value: number): number {
   if (Number.isNaN(value)) return 0x7e00;
   word.setFloat32(0, value);
@@ -24,12 +24,12 @@ export function toHalf(value: number): number {
   if (absolute < SMALLEST_NORMAL) return sign | roundHalfEven(absolute / SUBNORMAL_UNIT);
   const rebased = magnitude - (BIAS_DIFFERENCE << 23);
   const lastKept = (rebased >>> 13) & 1;
-  // Adding just under half of the last kept place (or half, where that place is odd) rounds to even by carrying.
+  // Adding just under half an ULP (half, if the last kept bit is odd) rounds to even.
   const rounded = (rebased + 0xfff + lastKept) >>> 13;
   return sign | Math.min(rounded, INFINITY_BITS);
 }
 
-/** The value of a half. @param bits 16 bits */
+/** Converts 16 bits of float16 to a number. */
 export function fromHalf(bits: number): number {
   const sign = bits & 0x8000 ? -1 : 1;
   const exponent = (bits >>> FRACTION_BITS) & 0x1f;

@@ -1,7 +1,4 @@
-/**
- * `i8`: one scale for the whole vector (single precision, little-endian, first), then a signed byte a component.
- * The largest magnitude becomes ±127; a component is its byte times the scale. The byte −128 is never used.
- */
+/** `i8`: a little-endian float32 scale, then one signed byte per component. The largest magnitude maps to ±127; −128 is unused. */
 import { type Packing, requireLength, VectorError } from "./packing.ts";
 
 const SCALE_BYTES = 4;

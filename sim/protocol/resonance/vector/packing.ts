@@ -1,10 +1,9 @@
-/** How a vector's components travel. Nothing on the wire tells which packing was used: it is a network-wide fact. */
+/** The interface of vector packings. The packing is fixed network-wide and not identified on the wire. */
 import { FaultError } from "../../../base/errors.ts";
 
-/** Why bytes are no vector, or a vector cannot be packed. */
 export type VectorFault =
-  | "wrong-length" // not as many bytes (or components) as there must be
-  | "bad-code" // bytes that no component has
+  | "wrong-length" // wrong number of bytes or components
+  | "bad-code" // bytes that encode no valid component
   | "not-representable"; // a component that this packing cannot carry
 
 /** The only error that packings throw. */
@@ -14,20 +13,20 @@ export class VectorError extends FaultError<VectorFault> {
 
 /** A packing of vectors into bytes. All functions are pure; bytes that come in are neither kept nor changed. */
 export interface Packing {
-  /** One sentence for people. */
+  /** One-line description. */
   readonly summary: string;
-  /** Bytes of a vector of this many components, this many of them not zero (which only `sparse` depends on). */
+  /** Packed size; only `sparse` depends on `nonZeros`. */
   byteLength(dimensions: number, nonZeros: number): number;
   /** @throws VectorError `not-representable` */
   encode(components: ArrayLike<number>): Uint8Array;
   /**
-   * @param dimensions how many components there must be
+   * @param dimensions expected number of components
    * @throws VectorError `wrong-length` or `bad-code`, and nothing else
    */
   decode(bytes: Uint8Array, dimensions: number): Int8Array | Float32Array;
 }
 
-/** @throws VectorError `wrong-length` unless there are exactly so many bytes, for a sensible number of components */
+/** @throws VectorError `wrong-length` unless `dimensions` is valid and the length is as expected */
 export function requireLength(bytes: Uint8Array, expected: number, dimensions: number): void {
   if (!Number.isInteger(dimensions) || dimensions < 0)
     throw new VectorError("wrong-length", `A vector cannot have ${dimensions} components.`);

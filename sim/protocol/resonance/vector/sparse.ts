@@ -1,7 +1,6 @@
 /**
- * `sparse`: the non-zero trits only. Their indices as 16-bit little-endian integers, ascending, then one sign bit each
- * (1 is −1), the first in the lowest bit; bits beyond the last sign are 0. n non-zeros take 2n + ⌈n/8⌉ bytes, a length
- * that no other n has, so the count need not travel.
+ * `sparse`: ascending little-endian 16-bit indices of the nonzero trits, then one sign bit each (1 is −1), LSB first; unused bits are 0. n
+ * nonzeros take 2n + ⌈n/8⌉ bytes, so the length implies the count.
  */
 import { type Packing, requireLength, requireTrit, VectorError } from "./packing.ts";
 
@@ -32,15 +31,15 @@ function encode(components: ArrayLike<number>): Uint8Array {
   return bytes;
 }
 
-/** How many non-zeros take this many bytes. */
+/** Inverse of the size formula. */
 function nonZerosIn(length: number): number {
   const rest = length % BYTES_OF_EIGHT;
   return Math.floor(length / BYTES_OF_EIGHT) * 8 + (rest === 0 ? 0 : Math.max(0, Math.floor((rest - 1) / INDEX_BYTES)));
 }
 
-/** An index that does not rise or is beyond the last component, and a bit beyond the last sign, are a `bad-code`. */
+/** Unordered or out-of-range indices and nonzero padding are a `bad-code`. */
 function decode(bytes: Uint8Array, dimensions: number): Int8Array {
-  // The length of the bytes says nothing about the dimensions: room is made for no more than can be indexed.
+  // The byte length does not bound `dimensions`, so check before allocating.
   if (dimensions > LARGEST_DIMENSIONS)
     throw new VectorError("wrong-length", `An index has 16 bits; ${dimensions} components need more.`);
   const count = nonZerosIn(bytes.length);

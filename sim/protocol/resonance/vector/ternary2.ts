@@ -1,7 +1,4 @@
-/**
- * `ternary2`: two bits a trit, four trits a byte, the first in the lowest bits: 00 is 0, 01 is 1, 10 is −1.
- * 11 is no trit; bits beyond the last trit are 0.
- */
+/** `ternary2`: two bits per trit, LSB first: 00 is 0, 01 is 1, 10 is −1, and 11 is invalid. Unused bits are 0. */
 import { type Packing, requireLength, requireTrit, VectorError } from "./packing.ts";
 
 const TRITS_A_BYTE = 4;

@@ -1,6 +1,6 @@
 /**
- * `trit5`: five trits a byte, the densest packing of fixed length (3^5 = 243 ≤ 256). A byte is Σ (trit + 1)·3^i, the
- * first trit with the smallest weight. Bytes above 242 are unused; places beyond the last trit hold the digit 0.
+ * `trit5`: five trits per byte, the densest fixed-length packing (3^5 = 243 ≤ 256). A byte is Σ (trit + 1)·3^i, first trit least
+ * significant. Bytes above 242 are invalid; unused digits are 0.
  */
 import { type Packing, requireLength, requireTrit, VectorError } from "./packing.ts";
 

@@ -1,4 +1,4 @@
-/** Bytes into V-Frames. A plain frame is not copied: its slices are views of the bytes. */
+/** V-Frame decoder. The slices of an uncompressed, unencrypted frame are views of its bytes. */
 import type { DecodedFrame, FrameHeader, Slice } from "./frame.ts";
 import { FrameError, hex } from "./frame-error.ts";
 import { readHeader } from "./header.ts";
@@ -8,24 +8,21 @@ import type { Opener } from "./seal.ts";
 import { beginsAsZstd, decompress } from "./zstd.ts";
 
 export interface DecodeOptions {
-  /** Opens sealed bodies. */
+  /** Decrypts sealed bodies. */
   readonly opener?: Opener;
-  /**
-   * The space that the receiver lives in: frames of another one are refused. Sync frames are not, since they carry no
-   * vectors and must be able to say that the spaces differ.
-   */
+  /** The receiver's embedding space. Frames of other spaces are rejected, except Sync frames, which must be able to report the mismatch. */
   readonly spaceHash32?: number;
 }
 
-/** Said of a body that has the ZSTD flag, is not compressed, and is taken as it is: the published sender does that. */
+/** Warning for an uncompressed body with the ZSTD flag, which the published sender produces and which is accepted. */
 export const UNCOMPRESSED_WARNING = "The ZSTD flag is set, but the body is not compressed.";
 
 /**
- * The frame in these bytes, which must be exactly one frame and must not change afterwards.
+ * Decodes exactly one frame, whose bytes must not change afterwards.
  * @throws FrameError and nothing else
  */
 export function decodeFrame(received: Uint8Array, options: DecodeOptions = {}): DecodedFrame {
-  // Node's buffers slice in another way than arrays do.
+  // Convert a Node Buffer, whose `slice` does not copy.
   const bytes = new Uint8Array(received.buffer, received.byteOffset, received.byteLength);
   const header = readHeader(bytes);
   const { type, streamId, frameSeq, spaceHash32, modality, flags } = header;
@@ -89,7 +86,7 @@ function readUncompressed(body: Uint8Array, lengths: readonly number[], start: n
   }
 }
 
-/** @param start offset of the body in the frame; undefined where it was opened or decompressed */
+/** @param start the body's offset in the frame; `undefined` after decryption or decompression */
 function readSlices(body: Uint8Array, lengths: readonly number[], start: number | undefined): readonly Slice[] {
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength);
   const where = (position: number) =>

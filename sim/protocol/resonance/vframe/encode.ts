@@ -1,4 +1,4 @@
-/** V-Frames into bytes: compress first, then seal, the CRC last. */
+/** V-Frame encoder: compresses, then encrypts, then appends the CRC. */
 import { crc32 } from "node:zlib";
 import type { Frame, Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
@@ -24,16 +24,16 @@ import { type Sealer, TAG_BYTES } from "./seal.ts";
 import { compress } from "./zstd.ts";
 
 export interface EncodeOptions {
-  /** Whether the body becomes a zstd frame; default `never`. A body without slices never does. */
+  /** Whether to compress the body; default `never`. An empty body is never compressed. */
   readonly zstd?: "never" | "when-smaller" | "always";
-  /** Seals the body. */
+  /** Encrypts the body. */
   readonly sealer?: Sealer;
 }
 
 /**
- * The bytes of a frame, in an array of their own.
+ * Encodes a frame into a new array.
  * @throws FrameError `too-long`, `unknown-type`, `unknown-dtype`, `unknown-modality`, `bad-rank`, `shape-overflow`,
- *   `slice-length-mismatch`, `bad-payload`, `out-of-range` or `sequence-reused`
+ * `slice-length-mismatch`, `bad-payload`, `out-of-range` or `sequence-reused`
  */
 export function encodeFrame(frame: Frame, options: EncodeOptions = {}): Uint8Array {
   requireFields(frame);
@@ -112,7 +112,7 @@ function writeBody(bytes: Uint8Array, view: DataView, start: number, slices: rea
   }
 }
 
-/** The frame again, its body compressed or sealed, or both. The flags are part of what the seal covers. */
+/** Rebuilds the frame with its body compressed and/or encrypted. The flags are authenticated. */
 function transformed(
   plain: Uint8Array,
   bodyStart: number,

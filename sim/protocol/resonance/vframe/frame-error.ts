@@ -1,4 +1,4 @@
-/** The error for bytes that are not a V-Frame, and for V-Frames that cannot be written. */
+/** Errors of the V-Frame codec. */
 
 export type FrameFault =
   | "too-short" // fewer bytes than the fields need
@@ -9,25 +9,25 @@ export type FrameFault =
   | "unknown-flags"
   | "unknown-dtype"
   | "unknown-modality"
-  | "bad-rank" // a slice without dimensions, or with more than a byte can count
-  | "shape-overflow" // more elements than can be counted, or than 32-bit indices reach
-  | "slice-length-mismatch" // a length that is not that of the dtype and the shape
-  | "trailing-bytes" // bytes behind the last slice
+  | "bad-rank" // rank 0 or above 255
+  | "shape-overflow" // element count beyond 2^53, or beyond 32-bit sparse indices
+  | "slice-length-mismatch" // length does not match dtype and shape
+  | "trailing-bytes" // bytes after the last slice
   | "space-mismatch" // a frame of another embedding space
   | "bomb" // a body that would decompress to more than its header declares
   | "bad-compression" // not exactly one whole zstd frame
-  | "no-key" // a sealed frame, and nothing to open it with
-  | "bad-seal" // it does not authenticate
+  | "no-key" // an encrypted frame, but no key
+  | "bad-seal" // authentication failed
   | "sequence-reused" // sealing it would use a nonce twice
-  | "bad-payload" // elements that no slice of this dtype has
-  | "out-of-range" // a field or element that its bits cannot hold
-  | "bad-message"; // slices that no message of this type has
+  | "bad-payload" // elements invalid for the dtype
+  | "out-of-range" // a field or element overflows
+  | "bad-message"; // slices invalid for the frame type
 
-/** Where a frame is wrong, and how. */
+/** Location and description of an error. */
 export interface FrameFaultDetails {
-  /** Bytes from the start of the frame (of the plain body where {@link inBody}); undefined where no byte is to blame. */
+  /** Byte offset in the frame (or plain body, if {@link inBody}), where one applies. */
   readonly offset?: number;
-  /** The offset counts from the start of the opened, decompressed body. */
+  /** The offset is relative to the decrypted, decompressed body. */
   readonly inBody?: boolean;
   readonly found: string;
   readonly expected: string;
@@ -50,7 +50,10 @@ export class FrameError extends Error {
   }
 }
 
-/** A number as people compare it with a hex dump. @param bytes how many the field has */
+/**
+ * Formats a field as in a hex dump.
+ * @param bytes the field's width
+ */
 export function hex(value: number, bytes: number): string {
   return `0x${value.toString(16).padStart(2 * bytes, "0")}`;
 }

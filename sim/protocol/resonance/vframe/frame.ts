@@ -6,26 +6,26 @@ export interface Slice {
   readonly dtype: Dtype;
   /** At least one dimension; any may be 0. */
   readonly shape: readonly number[];
-  /** The packed elements. In a decoded frame that was plain, a view of the frame's bytes: it must not be written to. */
+  /** The packed elements; read-only, since it may be a view of the frame. */
   readonly payload: Uint8Array;
 }
 
-/** What a sender says. */
+/** A V-Frame to encode. */
 export interface Frame {
   readonly type: FrameType;
   /** 32 bits. */
   readonly streamId: number;
   /** 64 bits. */
   readonly frameSeq: bigint;
-  /** The embedding space that the vectors live in; 0 says none. */
+  /** The vectors' embedding space; 0 for none. */
   readonly spaceHash32: number;
   readonly modality: Modality;
-  /** The stream that this frame ends carries an xxh3-64 in its TAIL. */
+  /** This frame ends a stream whose TAIL carries an xxh3-64. */
   readonly strongTail?: boolean;
   readonly slices: readonly Slice[];
 }
 
-/** A frame's head: what can be read without opening or decompressing the body. */
+/** The fields that can be read without decrypting or decompressing the body. */
 export interface FrameHeader {
   readonly version: number;
   readonly type: FrameType;
@@ -43,10 +43,9 @@ export interface FrameHeader {
   readonly bodyEnd: number;
 }
 
-/** What a receiver learns. */
 export interface DecodedFrame extends Frame {
   readonly strongTail: boolean;
   readonly header: FrameHeader;
-  /** What is unusual, but was accepted, in sentences. */
+  /** Accepted irregularities. */
   readonly warnings: readonly string[];
 }

@@ -1,20 +1,22 @@
-/** Many halves at once; one by one, see `half.ts`. */
+/** Bulk float16 conversion; for single values see `half.ts`. */
 import { fromHalf, toHalf } from "../vector/half.ts";
 import { FrameError } from "./frame-error.ts";
 
 const HALVES = 65_536;
-/** All bits of a half's exponent: it is infinite, or no number. */
+/** The exponent bits, all set for infinity and NaN. */
 const NOT_FINITE = 0x7c00;
 
 let singles: Float32Array | undefined;
 
-/** The value of every half. */
 function singleTable(): Float32Array {
   singles ??= Float32Array.from({ length: HALVES }, (_, bits) => fromHalf(bits));
   return singles;
 }
 
-/** The components of little-endian halves. @param bytes an even number */
+/**
+ * Decodes little-endian float16 values.
+ * @param bytes of even length
+ */
 export function fromHalves(bytes: Uint8Array): Float32Array {
   const table = singleTable();
   const values = new Float32Array(bytes.length >>> 1);
@@ -23,8 +25,8 @@ export function fromHalves(bytes: Uint8Array): Float32Array {
 }
 
 /**
- * Little-endian halves, each the nearest to the single nearest to its value, ties to even.
- * @throws FrameError `out-of-range` where no finite half is near
+ * Encodes values as little-endian float16 via float32, ties to even.
+ * @throws FrameError `out-of-range` on overflow or NaN
  */
 export function toHalves(values: ArrayLike<number>): Uint8Array {
   const bytes = new Uint8Array(2 * values.length);

@@ -17,9 +17,8 @@ import {
 } from "./layout.ts";
 
 /**
- * The header of a frame whose CRC is right.
- * @throws FrameError `too-long`, `too-short`, `bad-version`, `bad-crc`, `unknown-type`, `unknown-flags` or
- *   `unknown-modality`
+ * Parses and validates a frame's header and CRC, without reading the body.
+ * @throws FrameError `too-long`, `too-short`, `bad-version`, `bad-crc`, `unknown-type`, `unknown-flags` or `unknown-modality`
  */
 export function readHeader(bytes: Uint8Array): FrameHeader {
   if (bytes.length > FRAME_BYTES_MAX)
@@ -81,7 +80,7 @@ function requireType(type: number): FrameType {
   throw new FrameError("unknown-type", { offset: AT.type, found: `${type}`, expected: "0 to 4" });
 }
 
-/** How many slices there are: no more than the frame has room for the lengths of. */
+/** The slice count, checked against the room for their lengths. */
 function requireSliceCount(view: DataView): number {
   const stated = view.getBigUint64(AT.numSlices, true);
   const room = Math.floor((view.byteLength - FRAME_BYTES_MIN) / SLICE_LEN_BYTES);

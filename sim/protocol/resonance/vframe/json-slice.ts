@@ -1,4 +1,4 @@
-/** JSON documents as I8 slices: what Sync frames carry, and explanations. */
+/** JSON documents as I8 slices, used in Sync frames and Critique explanations. */
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
@@ -10,7 +10,10 @@ export interface JsonObject {
   readonly [name: string]: Json;
 }
 
-/** @throws FrameError `bad-message` where a text holds half a surrogate pair, which UTF-8 cannot */
+/**
+ * Encodes a document.
+ * @throws FrameError `bad-message` for a lone surrogate, which UTF-8 cannot encode
+ */
 export function jsonSlice(document: JsonObject): Slice {
   const text = JSON.stringify(document);
   if (!text.isWellFormed())
@@ -18,12 +21,12 @@ export function jsonSlice(document: JsonObject): Slice {
   return byteSlice(utf8ToBytes(text));
 }
 
-/** How deep documents may nest: own choice, far above what is in use. Whoever walks a deeper one could run out of stack. */
+/** Our choice: nesting limit, far above actual use, against stack overflow. */
 export const JSON_DEPTH_MAX = 64;
 const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 
-/** Whether a JSON text nests no deeper than it may. In UTF-8 no byte of a longer character is one of those looked for. */
+/** Checks the nesting depth bytewise, which is safe in UTF-8. */
 function isShallow(text: Uint8Array): boolean {
   let depth = 0;
   let isInside = false;
@@ -31,7 +34,7 @@ function isShallow(text: Uint8Array): boolean {
     const byte = text[at];
     if (byte === QUOTE) isInside = !isInside;
     else if (isInside) at += byte === BACKSLASH ? 1 : 0;
-    // [ and { are 0x5b and 0x7b, their ends two above.
+    // [ and { are 0x5b and 0x7b; ] and } are 0x5d and 0x7d.
     else if ((byte | 0x20) === 0x7b) depth++;
     else if ((byte | 0x20) === 0x7d) depth--;
     if (depth > JSON_DEPTH_MAX) return false;
@@ -41,7 +44,7 @@ function isShallow(text: Uint8Array): boolean {
 
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** The JSON object in a slice; undefined where there is none, or one deeper than {@link JSON_DEPTH_MAX}. */
+/** Parses a slice as a JSON object; `undefined` if it is not one or is deeper than {@link JSON_DEPTH_MAX}. */
 export function lookAtJson({ dtype, payload }: Slice): JsonObject | undefined {
   if (dtype !== DTYPE.i8 || !isShallow(payload)) return undefined;
   try {
@@ -53,7 +56,10 @@ export function lookAtJson({ dtype, payload }: Slice): JsonObject | undefined {
   }
 }
 
-/** The JSON object in a slice. @throws FrameError `bad-message` */
+/**
+ * Parses a slice as a JSON object.
+ * @throws FrameError `bad-message`
+ */
 export function readJson(slice: Slice): JsonObject {
   const document = lookAtJson(slice);
   if (document !== undefined) return document;

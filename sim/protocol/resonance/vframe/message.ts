@@ -1,8 +1,7 @@
 /**
- * What the slices of a frame mean, by its type: Think [hidden state]; Cache [keys, values]; Ask [query, context?];
- * Sync [JSON]; Critique [divergence, dimension mask?, explanation JSON?]. A tensor is one slice, or a Q4 slice with its
- * F16 scales behind it: an F16 slice behind Q4 is always its scales. Q4 without scales is integers, as the published tests
- * send it.
+ * Builders and parser for V-Frame messages. Slices by frame type: Think [hidden state]; Cache [keys, values]; Ask [query, context?]; Sync
+ * [JSON]; Critique [divergence, dimension mask?, explanation JSON?].
+ * A tensor is one slice, or a Q4 slice followed by its F16 scales. Q4 without scales holds integers, as in the published tests.
  */
 import type { Frame, Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
@@ -10,7 +9,6 @@ import { type JsonObject, jsonSlice, lookAtJson, readJson } from "./json-slice.t
 import { DTYPE, type FrameType, TYPE, TYPE_NAMES } from "./layout.ts";
 import { sliceValues } from "./tensor.ts";
 
-/** The part of a frame that a message decides. */
 export type Message = Pick<Frame, "type" | "slices">;
 
 /** A tensor to send: one slice, or Q4 and its scales. */
@@ -20,7 +18,7 @@ export type TensorSlices = Slice | readonly [quantised: Slice, scales: Slice];
 export interface Tensor {
   readonly shape: readonly number[];
   readonly slice: Slice;
-  /** Of Q4 only. */
+  /** For Q4 only. */
   readonly scales?: Slice;
 }
 
@@ -41,34 +39,37 @@ export interface CritiqueView {
   readonly explanation?: JsonObject;
 }
 
-/** A latent state. */
+/** Builds a Think message with a latent state. */
 export function think(hidden: TensorSlices): Message {
   return { type: TYPE.think, slices: slicesOf(hidden) };
 }
 
-/** A key-value cache. */
+/** Builds a Cache message with a key-value cache. */
 export function cache(keys: TensorSlices, values: TensorSlices): Message {
   return { type: TYPE.cache, slices: [...slicesOf(keys), ...slicesOf(values)] };
 }
 
-/** A query, with what it is about. */
+/** Builds an Ask message with optional context. */
 export function ask(query: TensorSlices, context?: TensorSlices): Message {
   return { type: TYPE.ask, slices: [...slicesOf(query), ...(context === undefined ? [] : slicesOf(context))] };
 }
 
-/** Control. @param attachments slices behind the document */
+/**
+ * Builds a Sync (control) message.
+ * @param attachments slices after the document
+ */
 export function sync(document: JsonObject, attachments: readonly Slice[] = []): Message {
   return { type: TYPE.sync, slices: [jsonSlice(document), ...attachments] };
 }
 
-/** A sign of life. */
+/** Builds a heartbeat: a Sync without slices. */
 export function heart(): Message {
   return { type: TYPE.sync, slices: [] };
 }
 
 /**
- * Where a receiver's state differs, and why.
- * @param mask one flag per element of the divergence: those that matter
+ * Builds a Critique: how a receiver's state differs, and why.
+ * @param mask marks the relevant elements of the divergence
  */
 export function critique(divergence: TensorSlices, mask?: readonly boolean[], explanation?: JsonObject): Message {
   const slices = [...slicesOf(divergence)];
@@ -82,12 +83,18 @@ function slicesOf(tensor: TensorSlices): readonly Slice[] {
   return "dtype" in tensor ? [tensor] : tensor;
 }
 
-/** The numbers of a tensor. @throws FrameError as {@link sliceValues} does */
+/**
+ * Decodes a tensor's values.
+ * @throws FrameError as {@link sliceValues} does
+ */
 export function tensorValues({ slice, scales }: Tensor): Float32Array {
   return sliceValues(slice, scales === undefined ? undefined : sliceValues(scales));
 }
 
-/** @throws FrameError `bad-message` where the slices are not those of the type */
+/**
+ * Parses a frame's slices.
+ * @throws FrameError `bad-message` if they do not match its type
+ */
 export function readMessage({ type, slices }: Message): MessageView {
   if (slices.length === 0) return { kind: "heart" };
   const reader = new SliceReader(type, slices);
@@ -107,7 +114,7 @@ export function readMessage({ type, slices }: Message): MessageView {
   }
 }
 
-/** The published sender leaves the mask out: a second slice that is JSON is the explanation. A mask is never JSON. */
+/** The published sender omits the mask, so a JSON second slice is the explanation. */
 function readCritique(reader: SliceReader): MessageView {
   const divergence = reader.tensor("divergence");
   if (!reader.hasMore) return { kind: "critique", divergence };
@@ -129,7 +136,6 @@ function readMask({ dtype, payload }: Slice, divergence: Tensor): readonly boole
   });
 }
 
-/** Takes the slices of a message one by one. */
 class SliceReader {
   readonly #type: FrameType;
   readonly #slices: readonly Slice[];
@@ -157,7 +163,7 @@ class SliceReader {
     return { shape: slice.shape, slice, scales };
   }
 
-  /** The view, where it has used up every slice. */
+  /** Returns the view after checking that no slices remain. */
   ending<View>(view: View): View {
     if (this.hasMore) throw this.#bad(`${this.#slices.length} slices`, `${this.#next}`);
     return view;

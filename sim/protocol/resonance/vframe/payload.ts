@@ -1,4 +1,4 @@
-/** How many bytes a tensor takes, and whether its bytes can be one. */
+/** Payload sizes and validation. */
 import { FrameError, type FrameFaultDetails } from "./frame-error.ts";
 import { DTYPE, DTYPE_NAMES, type Dtype, UINT32_MAX } from "./layout.ts";
 
@@ -8,10 +8,12 @@ export const SPARSE_INDEX_BYTES = 4;
 export const SPARSE_VALUE_BYTES = 2;
 const SPARSE_ITEM_BYTES = SPARSE_INDEX_BYTES + SPARSE_VALUE_BYTES;
 
-/** Where a slice stands, for errors. */
 export type Where = Pick<FrameFaultDetails, "offset" | "inBody">;
 
-/** Elements of a tensor. @throws FrameError `shape-overflow` where a double cannot count them */
+/**
+ * Number of elements in a shape.
+ * @throws FrameError `shape-overflow` beyond the safe integers
+ */
 export function elementCount(shape: readonly number[], where: Where = {}): number {
   if (shape.includes(0)) return 0;
   let count = 1;
@@ -27,7 +29,7 @@ export function elementCount(shape: readonly number[], where: Where = {}): numbe
   return count;
 }
 
-/** Payload bytes of a dense tensor; undefined for a sparse one, whose shape does not tell. */
+/** Payload bytes of a dense tensor; `undefined` for a sparse one. */
 export function denseBytes(dtype: Dtype, elements: number): number | undefined {
   if (dtype === DTYPE.f16) return 2 * elements;
   if (dtype === DTYPE.i8) return elements;

@@ -1,7 +1,7 @@
 /**
- * Sealed bodies: XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha-03), the header as associated data. The nonce does not
- * travel: it is the session's salt, the stream and the sequence number, so that sealing costs the 16 bytes of the tag.
- * A (key, nonce) pair used twice gives both bodies away; hence a key per direction, and a sealer that only counts up.
+ * V-Frame body encryption ("sealing"): XChaCha20-Poly1305 (draft-irtf-cfrg-xchacha-03) with the header as associated data. The nonce is
+ * implicit (session salt, stream ID, sequence number), so the overhead is the 16-byte tag. Nonce reuse would expose both bodies, hence one
+ * key per direction and strictly increasing sequence numbers.
  */
 import { xchacha20poly1305 } from "@noble/ciphers/chacha.js";
 import { hkdf } from "@noble/hashes/hkdf.js";
@@ -13,23 +13,21 @@ export const KEY_BYTES = 32;
 export const SALT_BYTES = 12;
 export const TAG_BYTES = 16;
 const NONCE_BYTES = 24;
-/** Streams that one sealer remembers; it may never forget one. */
+/** Counters per sealer; none can ever be evicted. */
 const STREAMS_MAX = 4096;
 
-/** Who sends: the one who began the handshake, or the one who answered. */
+/** The sender's role in the handshake. */
 export type Direction = "initiator" | "responder";
 
-/** The session that frames are sealed in. */
 export interface SealedSession {
-  /** Shared beforehand; 32 bytes. */
+  /** Pre-shared; 32 bytes. */
   readonly key: Uint8Array;
-  /** From the handshake; 12 bytes, never the same twice for one key. */
+  /** From the handshake; 12 bytes, unique per key. */
   readonly salt: Uint8Array;
-  /** Who sends the frames that are sealed or opened. */
   readonly direction: Direction;
 }
 
-/** Which frame a nonce belongs to. */
+/** The frame fields that enter the nonce. */
 export type FrameIdentity = Pick<Frame, "streamId" | "frameSeq">;
 
 /** The key of one direction: HKDF-SHA256 (RFC 5869) of key and salt, the direction as its info. */
@@ -59,17 +57,17 @@ function nonceOf(salt: Uint8Array, { streamId, frameSeq }: FrameIdentity): Uint8
   return nonce;
 }
 
-/** What of a sealer outlives a crash: without it, only a new salt is safe. The highest number sealed (in decimal), by counter. */
+/** Highest sequence number sealed per counter, in decimal. If a crash loses it, only a new salt is safe. */
 export type SealerState = readonly (readonly [counter: string, highest: string])[];
 
-/** Seals the bodies of one direction. */
+/** Encrypts the bodies of one direction. */
 export class Sealer {
   readonly #key: Uint8Array;
   readonly #salt: Uint8Array;
-  /** The highest number sealed, by stream and by the two top bits of the number, which tell counters of a stream apart. */
+  /** Highest sequence number sealed, by stream and counter (its two top bits). */
   readonly #highest: Map<string, bigint>;
 
-  /** @param state what {@link state} gave before, to go on from there */
+  /** @param state a saved {@link state} to restore */
   constructor(session: SealedSession, state: SealerState = []) {
     this.#key = directionKey(session);
     this.#salt = session.salt.slice();
@@ -105,7 +103,7 @@ export class Sealer {
   }
 }
 
-/** Opens the bodies of one direction. */
+/** Decrypts the bodies of one direction. */
 export class Opener {
   readonly #key: Uint8Array;
   readonly #salt: Uint8Array;

@@ -1,8 +1,7 @@
-/** Which embedding space a frame's vectors live in, in 32 bits. */
+/** The 32-bit hash that identifies a frame's embedding space. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { utf8ToBytes } from "@noble/hashes/utils.js";
 
-/** What makes an embedding space what it is. */
 export interface EmbeddingSpace {
   readonly spaceId: string;
   /** The model's architecture. */

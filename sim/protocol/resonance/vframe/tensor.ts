@@ -1,4 +1,4 @@
-/** Numbers into slices and back. */
+/** Conversion between numbers and tensor slices (F16, I8, Q4, SparseCoo), and payload validation. */
 import type { Slice } from "./frame.ts";
 import { FrameError } from "./frame-error.ts";
 import { fromHalves, toHalves } from "./half-array.ts";
@@ -9,13 +9,19 @@ import { elementCount, SPARSE_COUNT_BYTES, SPARSE_INDEX_BYTES, sparseBytes } fro
 const Q4_LARGEST = 7;
 const Q4_LOWEST = -8;
 
-/** Halves. @throws FrameError `out-of-range` or `slice-length-mismatch` */
+/**
+ * Encodes an F16 slice.
+ * @throws FrameError `out-of-range` or `slice-length-mismatch`
+ */
 export function f16Slice(values: ArrayLike<number>, shape: readonly number[] = [values.length]): Slice {
   requireCount(values, shape);
   return { dtype: DTYPE.f16, shape, payload: toHalves(values) };
 }
 
-/** Signed bytes. @throws FrameError `out-of-range` or `slice-length-mismatch` */
+/**
+ * Encodes an I8 slice.
+ * @throws FrameError `out-of-range` or `slice-length-mismatch`
+ */
 export function i8Slice(values: ArrayLike<number>, shape: readonly number[] = [values.length]): Slice {
   requireCount(values, shape);
   const payload = new Uint8Array(values.length);
@@ -23,12 +29,15 @@ export function i8Slice(values: ArrayLike<number>, shape: readonly number[] = [v
   return { dtype: DTYPE.i8, shape, payload };
 }
 
-/** Bytes as they are. */
+/** Wraps raw bytes as an I8 slice. */
 export function byteSlice(bytes: Uint8Array): Slice {
   return { dtype: DTYPE.i8, shape: [bytes.length], payload: bytes };
 }
 
-/** Integers from −8 to 7, the first of two in the low nibble. @throws FrameError `out-of-range` or `slice-length-mismatch` */
+/**
+ * Encodes integers from −8 to 7, low nibble first.
+ * @throws FrameError `out-of-range` or `slice-length-mismatch`
+ */
 export function q4Slice(values: ArrayLike<number>, shape: readonly number[] = [values.length]): Slice {
   requireCount(values, shape);
   const payload = new Uint8Array(Math.ceil(values.length / 2));
@@ -38,8 +47,8 @@ export function q4Slice(values: ArrayLike<number>, shape: readonly number[] = [v
 }
 
 /**
- * Q4 with its scales in an F16 slice behind it.
- * @param groupElements elements that share a scale; it divides their number. Default: all of them
+ * Quantises to a Q4 slice and an F16 slice of scales.
+ * @param groupElements elements per scale; must divide their number. Default: all
  */
 export function scaledQ4(
   values: ArrayLike<number>,
@@ -63,12 +72,15 @@ export function scaledQ4(
   return [q4Slice(steps, shape), scales];
 }
 
-/** A scale too small for a half is 0, and so is all that it scales. */
+/** A scale that underflows float16 gives zeros. */
 function toSteps(value: number, scale: number): number {
   return scale === 0 ? 0 : Math.max(Q4_LOWEST, Math.min(Q4_LARGEST, Math.round(value / scale)));
 }
 
-/** The non-zeros only: their flat indices, ascending, and their halves. @throws FrameError as {@link f16Slice} does */
+/**
+ * Encodes the nonzeros as ascending flat indices and float16 values.
+ * @throws FrameError as {@link f16Slice} does
+ */
 export function sparseSlice(values: ArrayLike<number>, shape: readonly number[] = [values.length]): Slice {
   requireCount(values, shape);
   const indices: number[] = [];
@@ -84,7 +96,7 @@ export function sparseSlice(values: ArrayLike<number>, shape: readonly number[] 
   return { dtype: DTYPE.sparseCoo, shape, payload };
 }
 
-/** A sparse slice as index and value pairs: as much room as the payload takes. */
+/** A sparse slice as indices and values, without densifying it. */
 export interface SparseValues {
   readonly indices: Uint32Array;
   readonly values: Float32Array;
@@ -101,14 +113,14 @@ export function sparseValues({ dtype, payload }: Slice): SparseValues {
   return { indices, values: fromHalves(payload.subarray(SPARSE_COUNT_BYTES + count * SPARSE_INDEX_BYTES)) };
 }
 
-/** A sparse tensor is made dense up to here; one beyond is read by {@link sparseValues}. */
+/** Limit for densifying a sparse tensor; use {@link sparseValues} beyond it. */
 export const DENSE_ELEMENTS_MAX = 2 * FRAME_BYTES_MAX;
 
 /**
- * The numbers of a slice that was decoded, or made here.
- * @param scales of Q4: one for each group of equally many elements; without them, the integers
- * @throws FrameError `out-of-range` where a sparse tensor has more than {@link DENSE_ELEMENTS_MAX} elements;
- *   `slice-length-mismatch` where the scales do not divide the elements
+ * Decodes a validated slice's values.
+ * @param scales for Q4, one per equal group of elements; without them, the integers are returned
+ * @throws FrameError `out-of-range` if a sparse tensor exceeds {@link DENSE_ELEMENTS_MAX} elements; `slice-length-mismatch` if the scales
+ * do not divide the elements
  */
 export function sliceValues(slice: Slice, scales?: Float32Array): Float32Array {
   const elements = elementCount(slice.shape);

@@ -1,6 +1,6 @@
 /**
- * Bodies as one zstd frame each. The runtime's decompressor ignores what follows a frame, and some versions of it accept
- * half a frame; so the frame is walked first (RFC 8878 §3.1.1) and must end where the body ends.
+ * zstd compression of V-Frame bodies. Node's decompressor ignores trailing bytes, and some versions accept truncated frames, so each frame
+ * is first scanned (RFC 8878 §3.1.1) and must end exactly with the body.
  */
 import { constants, zstdCompressSync, zstdDecompressSync } from "node:zlib";
 import { FrameError } from "./frame-error.ts";
@@ -8,11 +8,11 @@ import { FrameError } from "./frame-error.ts";
 /** 28 B5 2F FD, as a little-endian number. */
 const MAGIC = 0xfd2f_b528;
 const MAGIC_BYTES = 4;
-/** The level of zstd's own command line. */
+/** The zstd command line's default. */
 const LEVEL = 3;
 /** 8 MiB: the window that RFC 8878 §3.1.1.1.2 asks every decoder to support. */
 const WINDOW_LOG_MAX = 23;
-/** 128 KiB: no content of a frame reaches farther back, whatever its window claims. */
+/** 128 KiB: no body needs a larger window, whatever it declares. */
 const WINDOW_LOG_NEEDED = 17;
 const WINDOW_LOG_BASE = 10;
 const BLOCK_HEADER_BYTES = 3;
@@ -24,15 +24,15 @@ export function beginsAsZstd(bytes: Uint8Array): boolean {
   return bytes.length >= MAGIC_BYTES && viewOf(bytes).getUint32(0, true) === MAGIC;
 }
 
-/** One zstd frame, which states the length of its content. The same bytes on every supported Node. */
+/** Compresses to one zstd frame with a content size. The output is identical on all supported Node versions. */
 export function compress(plain: Uint8Array): Uint8Array {
   return zstdCompressSync(plain, { params: { [constants.ZSTD_c_compressionLevel]: LEVEL } });
 }
 
 /**
- * The content of one zstd frame.
- * @param bytesMax the content may not be longer
- * @param offset where the frame stands, for errors; undefined inside a sealed body
+ * Decompresses exactly one zstd frame.
+ * @param bytesMax limit on the content
+ * @param offset the frame's position, for errors; `undefined` in a sealed body
  * @throws FrameError `bad-compression` or `bomb`
  */
 export function decompress(compressed: Uint8Array, bytesMax: number, offset: number | undefined): Uint8Array {
@@ -42,7 +42,7 @@ export function decompress(compressed: Uint8Array, bytesMax: number, offset: num
   let plain: Uint8Array;
   try {
     plain = zstdDecompressSync(narrowed(compressed, windowAt), {
-      // At least 1, which the runtime demands; an empty content is checked below.
+      // Node requires at least 1; empty content is checked below.
       maxOutputLength: Math.max(1, bytesMax),
       params: { [constants.ZSTD_d_windowLogMax]: WINDOW_LOG_NEEDED + 1 },
     });
@@ -54,14 +54,11 @@ export function decompress(compressed: Uint8Array, bytesMax: number, offset: num
   if (plain.length > bytesMax) throw bomb(`${plain.length} bytes`, bytesMax, at(0));
   if (declared !== undefined && plain.length !== declared)
     throw bad(`${plain.length} bytes of content`, `the declared ${declared}`, at(0));
-  // A plain array, not the runtime's own kind.
+  // A Uint8Array, not a Buffer.
   return new Uint8Array(plain.buffer, plain.byteOffset, plain.length);
 }
 
-/**
- * The frame with a window no larger than its content can need: the decompressor makes room for all of what is claimed, and a
- * few bytes may claim 8 MiB.
- */
+/** Caps the declared window, since the decompressor allocates all of it and a few bytes can declare 8 MiB. */
 function narrowed(compressed: Uint8Array, windowAt: number | undefined): Uint8Array {
   if (windowAt === undefined || windowLog(compressed[windowAt]) <= WINDOW_LOG_NEEDED) return compressed;
   const copy = compressed.slice();
@@ -69,14 +66,14 @@ function narrowed(compressed: Uint8Array, windowAt: number | undefined): Uint8Ar
   return copy;
 }
 
-/** The exponent in a window descriptor; its three low bits add up to seven eighths. */
+/** The exponent of a window descriptor, ignoring its three mantissa bits. */
 function windowLog(descriptor: number): number {
   return WINDOW_LOG_BASE + (descriptor >>> 3);
 }
 
 type At = (inner: number) => { readonly offset?: number };
 
-/** Walks one zstd frame to its end, which must be that of the bytes. */
+/** Scans a zstd frame's blocks and checks that it ends with the bytes. */
 function walk(bytes: Uint8Array, at: At): Pick<ZstdHeader, "declared" | "windowAt"> {
   const { start, declared, hasChecksum, windowAt } = readHeader(bytes, at);
   let position = start;
@@ -102,7 +99,7 @@ interface ZstdHeader {
   readonly start: number;
   /** Length of the content, where it is stated. */
   readonly declared: number | undefined;
-  /** Where the window's size stands; undefined where that is the content's. */
+  /** Offset of the window descriptor; `undefined` in a single-segment frame. */
   readonly windowAt: number | undefined;
   readonly hasChecksum: boolean;
 }
@@ -124,7 +121,7 @@ function readHeader(bytes: Uint8Array, at: At): ZstdHeader {
   return { start, declared, windowAt, hasChecksum: (descriptor & 0x04) !== 0 };
 }
 
-/** The frame content size; two bytes of it count from 256. */
+/** Frame_Content_Size; the two-byte form is offset by 256. */
 function declaredSize(view: DataView, position: number, bytes: number): number | undefined {
   if (bytes === 1) return view.getUint8(position);
   if (bytes === 2) return view.getUint16(position, true) + 256;

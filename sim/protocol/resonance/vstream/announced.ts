@@ -1,13 +1,12 @@
-/** The stream that HEAD and TAIL announce, and whether the frames received match it. */
+/** A stream's length and hashes as announced by HEAD and TAIL, and the checks of received frames against them. */
 import { md5Hex, xxh3Hex } from "../../../base/hashes.ts";
 import type { Control, Head, Tail } from "./control.ts";
 import { StreamError } from "./stream-error.ts";
 
-/** What a receiver takes at most. */
 export interface ReceiverLimits {
-  /** Bytes of frames that are held. */
+  /** Buffered bytes. */
   readonly bytesMax: number;
-  /** Numbers of frames. */
+  /** Frames per stream. */
   readonly framesMax: number;
 }
 
@@ -20,23 +19,25 @@ export class Announced {
     this.#limits = limits;
   }
 
-  /** The number behind the last one, TAIL's; undefined until HEAD or TAIL has come. */
+  /** One past TAIL's sequence number; `undefined` until HEAD or TAIL arrives. */
   get end(): number | undefined {
     const frames = this.#head?.frames ?? this.#tail?.frames;
     return frames === undefined ? undefined : frames + 2;
   }
 
-  /** Undefined until it has come. */
   get head(): Head | undefined {
     return this.#head;
   }
 
-  /** Bytes of all payloads; 0 until HEAD has come. */
+  /** Total payload bytes; 0 until HEAD arrives. */
   get totalBytes(): number {
     return this.#head?.totalBytes ?? 0;
   }
 
-  /** A number as a plain one. @throws StreamError `too-long` or `beyond-end` */
+  /**
+   * Validates a sequence number and converts it.
+   * @throws StreamError `too-long` or `beyond-end`
+   */
   requireNumber(frameSeq: bigint): number {
     if (frameSeq >= BigInt(this.#limits.framesMax))
       throw new StreamError("too-long", `Frame ${frameSeq}; at most ${this.#limits.framesMax} are taken.`);
@@ -47,8 +48,8 @@ export class Announced {
   }
 
   /**
-   * Takes what a frame says, where it goes with what is known.
-   * @param held numbers of the frames that have come
+   * Records a HEAD or TAIL if it is consistent with what has arrived.
+   * @param held sequence numbers received
    * @throws StreamError `bad-control`, `conflict` or `too-long`
    */
   learn(seq: number, control: Control | undefined, held: Iterable<number>): void {
@@ -77,7 +78,7 @@ export class Announced {
       throw new StreamError("conflict", `${frames} frames are announced, but others have come.`);
   }
 
-  /** Whether the payloads of all frames, in their order, are what HEAD and TAIL announce. */
+  /** Whether the payloads, in order, match the announced length and hashes. */
   isMetBy(pieces: readonly Uint8Array[]): boolean {
     const head = this.#head;
     const length = pieces.reduce((sum, piece) => sum + piece.length, 0);

@@ -1,6 +1,6 @@
 /**
- * The control frames of streams: Sync frames with a JSON document. HEAD announces the stream, TAIL ends it, `fec` carries a
- * parity shard in a second slice, `nack` and `ack` are what a receiver answers. 64-bit hashes are 16 hexadecimal digits.
+ * Stream control messages, as JSON in Sync frames. HEAD announces a stream, TAIL ends it, `fec` carries a parity shard in a second slice,
+ * and receivers answer with `nack` or `ack`. 64-bit hashes are 16 hexadecimal digits.
  */
 import type { Slice } from "../vframe/frame.ts";
 import type { JsonObject } from "../vframe/json-slice.ts";
@@ -9,23 +9,23 @@ import type { Range } from "./ranges.ts";
 import { StreamError } from "./stream-error.ts";
 
 export interface Head {
-  /** Bytes of all payloads of the data frames together. */
+  /** Total payload bytes of the data frames. */
   readonly totalBytes: number;
-  /** Data frames. */
+  /** Number of data frames. */
   readonly frames: number;
-  /** Of all payloads in their order: 16 hexadecimal digits. */
+  /** Hash of all payloads in order. */
   readonly xxh3: string;
-  /** The same bytes by the legacy hash: 32 hexadecimal digits. */
+  /** Legacy hash of the same bytes: 32 hexadecimal digits. */
   readonly md5?: string;
-  /** Who sends the stream. */
+  /** The sender's role. */
   readonly direction: Direction;
-  /** Fields whose names begin with `x-`, as they came. */
+  /** `x-` fields, preserved as received. */
   readonly extensions?: JsonObject;
 }
 
 export interface Tail {
   readonly frames: number;
-  /** Given where the frame has the STRONG_TAIL flag. */
+  /** Present with the STRONG_TAIL flag. */
   readonly xxh3?: string;
 }
 
@@ -34,7 +34,7 @@ export interface Parity {
   readonly first: number;
   /** Frames covered. */
   readonly count: number;
-  /** Which parity shard it is. */
+  /** Index of this parity shard. */
   readonly index: number;
   readonly shard: Uint8Array;
 }
@@ -68,7 +68,7 @@ export function ackDocument(): JsonObject {
 }
 
 /**
- * The control message in a Sync; undefined where it is about something else. Unknown fields are ignored.
+ * Parses a Sync's stream control message; `undefined` for any other document. Unknown fields are ignored.
  * @throws StreamError `bad-control`
  */
 export function readControl(document: JsonObject, attachments: readonly Slice[]): Control | undefined {

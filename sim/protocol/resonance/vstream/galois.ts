@@ -1,6 +1,6 @@
 /**
- * The field of 256 elements with the polynomial x⁸ + x⁴ + x³ + x² + 1 (0x11d) and the generator 2, as RAID 6 has it
- * (H. P. Anvin, The mathematics of RAID-6). Addition is exclusive or.
+ * GF(256) with polynomial x⁸ + x⁴ + x³ + x² + 1 (0x11d) and generator 2, as in RAID 6 (H. P. Anvin, The mathematics of RAID-6). Addition is
+ * XOR.
  */
 
 const POLYNOMIAL = 0x11d;
@@ -21,7 +21,7 @@ export function multiply(a: number, b: number): number {
   return a === 0 || b === 0 ? 0 : powers[logarithms[a] + logarithms[b]];
 }
 
-/** @param a not 0, which has no inverse */
+/** @param a nonzero */
 export function inverse(a: number): number {
   return powers[ORDER - logarithms[a]];
 }

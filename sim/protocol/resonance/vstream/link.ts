@@ -1,4 +1,4 @@
-/** Several streams on one link, both ways: frames are told apart by their stream_id. */
+/** Multiplexing of several streams on one link by stream_id: demultiplexes received frames and interleaves senders. */
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import type { DecodedFrame } from "../vframe/frame.ts";
 import { TYPE } from "../vframe/layout.ts";
@@ -8,29 +8,29 @@ import { counterOf } from "./numbering.ts";
 import { controlOf, type Outcome, RECEIVER_LIMITS, type ReceiverState, StreamReceiver } from "./receiver.ts";
 import type { StreamSender } from "./sender.ts";
 
-/** What came of a frame on the link. */
+/** The result of receiving a frame. */
 export type Arrival =
   | { readonly kind: "stream"; readonly streamId: number; readonly outcome: Outcome }
-  /** For the sender of that stream. */
+  /** An ACK or NACK for that stream's sender. */
   | { readonly kind: "feedback"; readonly streamId: number; readonly control: Control }
-  /** A Sync that is about no stream, such as a handshake. */
+  /** A Sync outside any stream, such as a handshake. */
   | { readonly kind: "message"; readonly frame: DecodedFrame };
 
 export interface LinkLimits extends ReceiverLimits {
-  /** Streams at a time. */
+  /** Concurrent streams. */
   readonly streamsMax: number;
 }
 
-/** 64 streams that share the room of one. Choices of this implementation. */
+/** Our choice: 64 streams that share one stream's buffer limit. */
 export const LINK_LIMITS: LinkLimits = { ...RECEIVER_LIMITS, streamsMax: 64 };
 
-/** The receivers of a link. */
+/** Dispatches a link's frames to one receiver per stream. */
 export class StreamLink {
   readonly #limits: LinkLimits;
   readonly #decoding: DecodeOptions;
   readonly #receivers = new Map<number, StreamReceiver>();
 
-  /** @param state what {@link state} gave before, to go on from there */
+  /** @param state a saved {@link state} to restore */
   constructor(
     limits = LINK_LIMITS,
     decoding: DecodeOptions = {},
@@ -45,7 +45,7 @@ export class StreamLink {
     return [...this.#receivers].map(([streamId, receiver]) => [streamId, receiver.state]);
   }
 
-  /** Streams of which something has come, in the order of their first frame. */
+  /** Open streams, in order of first arrival. */
   get streamIds(): readonly number[] {
     return [...this.#receivers.keys()];
   }
@@ -54,14 +54,14 @@ export class StreamLink {
     return this.#receivers.get(streamId);
   }
 
-  /** Forgets a stream: it was taken, or given up. */
+  /** Removes a delivered or abandoned stream. */
   close(streamId: number): void {
     this.#receivers.delete(streamId);
   }
 
   /**
-   * @param wire one frame; it is copied where it is kept
-   * @throws FrameError or StreamError and nothing else; the link is as it was before
+   * Processes one frame, which is copied.
+   * @throws FrameError or StreamError and nothing else, leaving the link unchanged
    */
   receive(wire: Uint8Array): Arrival {
     const own = new Uint8Array(wire);
@@ -80,7 +80,7 @@ export class StreamLink {
     return { kind: "stream", streamId, outcome };
   }
 
-  /** A receiver that may hold what the others leave. */
+  /** Creates a receiver limited to the buffer space that the others leave. */
   #newReceiver(streamId: number, state?: ReceiverState): StreamReceiver {
     const room = () => {
       let bytes = this.#limits.bytesMax;
@@ -95,18 +95,18 @@ function refused(streamId: number): Arrival {
   return { kind: "stream", streamId, outcome: "refused" };
 }
 
-/** Takes turns between senders, a frame each. */
+/** Round-robin scheduler over senders, one frame each. */
 export class Interleaver {
   readonly #senders: readonly StreamSender[];
   #turn: number;
 
-  /** @param turn what {@link turn} gave before, to go on from there */
+  /** @param turn a saved {@link turn} to restore */
   constructor(senders: readonly StreamSender[], turn = 0) {
     this.#senders = [...senders];
     this.#turn = turn;
   }
 
-  /** Whose turn it is: all that it remembers beside its senders. */
+  /** The round-robin position. */
   get turn(): number {
     return this.#turn;
   }

@@ -1,14 +1,14 @@
 /**
- * How the frames of a stream are numbered. The published documents leave it open; here the two top bits of frame_seq tell
- * four counters apart, so that signs of life and parity leave no holes among the frames that matter, and no number (hence
- * no nonce) is ever used twice in one direction. HEAD is 0, data 1, 2, …, TAIL the one after the last of them.
+ * Sequence numbering in a stream, which the published documents leave open. The two top bits of frame_seq select one of four counters, so
+ * heartbeats and parity leave no gaps in the data, and no number (hence no nonce) repeats in one direction. HEAD is 0, data frames start at
+ * 1, and TAIL follows the last.
  */
 
 /** Parity frames count from here. */
 export const PARITY_BASE = 1n << 62n;
 /** HEART frames count from here. */
 export const HEART_BASE = 2n << 62n;
-/** What a receiver answers counts from here. */
+/** ACKs and NACKs count from here. */
 export const FEEDBACK_BASE = 3n << 62n;
 
 export type Counter = "stream" | "parity" | "heart" | "feedback";

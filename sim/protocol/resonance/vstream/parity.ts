@@ -1,6 +1,6 @@
 /**
- * Parity over frames as they are on the wire, sealed or not: what is recovered is the very bytes that were lost, and their
- * CRC tells that they are right. A shard is a frame with its length (u32, little-endian) in front.
+ * Forward error correction over encoded frames, encrypted or not. Recovery yields the exact lost bytes, which their CRC verifies. A shard
+ * is a frame prefixed with its length (u32, little-endian).
  */
 
 import type { Parity } from "./control.ts";
@@ -9,11 +9,10 @@ import { StreamError } from "./stream-error.ts";
 
 const LENGTH_BYTES = 4;
 
-/** How much parity a stream carries. */
 export interface ParityPlan {
-  /** Frames that are covered together. */
+  /** Data frames per block. */
   readonly data: number;
-  /** Parity frames for each such block: so many of its frames may be lost. */
+  /** Parity frames per block, and hence tolerated losses. */
   readonly parity: number;
 }
 
@@ -24,13 +23,13 @@ function shardOf(wire: Uint8Array): Uint8Array {
   return shard;
 }
 
-/** The parity of the frames from number `first` on. */
+/** Computes the parity of a block that starts at sequence number `first`. */
 export function parityOf(first: number, wires: readonly Uint8Array[], parity: number): readonly Parity[] {
   const shards = parityShards(wires.map(shardOf), parity);
   return shards.map((shard, index) => ({ first, count: wires.length, index, shard }));
 }
 
-/** What is known of a block beside its frames. */
+/** The parity received for a block. */
 export interface ParityBlock {
   readonly first: number;
   readonly count: number;
@@ -38,7 +37,7 @@ export interface ParityBlock {
   readonly shards: Map<number, Uint8Array>;
 }
 
-/** @throws StreamError `bad-control` where the parity cannot be that of any block, or is not of this one */
+/** @throws StreamError `bad-control` if the parity is invalid or inconsistent with the block */
 export function requireParity({ first, count, index, shard }: Parity, block: ParityBlock | undefined): void {
   const fits = count >= 1 && index + count < SHARDS_MAX && shard.length > LENGTH_BYTES;
   const length = block && [...block.shards.values()][0]?.length;
@@ -51,8 +50,8 @@ export function requireParity({ first, count, index, shard }: Parity, block: Par
 }
 
 /**
- * The lost frames of a block, as many as there are; none where too many are lost, or where the parity does not match.
- * @param held gives the bytes of a frame that is there
+ * Recovers a block's lost frames; empty if too many are lost or the parity does not match.
+ * @param held looks up a received frame
  */
 export function recovered(block: ParityBlock, held: (seq: number) => Uint8Array | undefined): readonly Uint8Array[] {
   const wires = Array.from({ length: block.count }, (_, i) => held(block.first + i));

@@ -1,9 +1,12 @@
-/** Numbers as ranges. */
+/** Integer ranges, for lists of missing frames and chunks. */
 
-/** From the first to the last, both included. */
+/** Both bounds inclusive. */
 export type Range = readonly [first: number, last: number];
 
-/** The ranges of 0 … end − 1 in which no number is held. @param held in any order, each once */
+/**
+ * The ranges of 0 … end − 1 not in `held`.
+ * @param held distinct numbers in any order
+ */
 export function gaps(held: Iterable<number>, end: number): readonly Range[] {
   const ranges: Range[] = [];
   let next = 0;

@@ -1,4 +1,4 @@
-/** The receiving end of a stream: puts it together, however its frames arrive, and knows exactly which are missing. */
+/** Stream receiver: reassembles frames that arrive in any order and tracks which are missing. */
 import { isSameBytes, joinedBytes } from "../../../base/bytes.ts";
 import { type DecodeOptions, decodeFrame } from "../vframe/decode.ts";
 import type { DecodedFrame } from "../vframe/frame.ts";
@@ -12,15 +12,15 @@ import { type ParityBlock, recovered, requireParity } from "./parity.ts";
 import { gaps, type Range } from "./ranges.ts";
 import { StreamError } from "./stream-error.ts";
 
-/** 16 MiB: a cache of a few thousand tokens; 65,536 frames. Choices of this implementation. */
+/** Our choice: 16 MiB (a cache of a few thousand tokens) and 65,536 frames. */
 export const RECEIVER_LIMITS: ReceiverLimits = { bytesMax: 16_777_216, framesMax: 65_536 };
-/** Ranges in one nack: the rest is asked for later. */
+/** Maximum ranges per NACK; the rest are requested later. */
 const NACK_RANGES_MAX = 64;
 
-/** What became of a frame. `refused` for want of room: it may come again. */
+/** Result of receiving a frame. `refused`: the buffer is full, and the frame may be resent. */
 export type Outcome = "accepted" | "duplicate" | "heart" | "refused";
 
-/** A receiver as plain data: the bytes of all that it holds. */
+/** Serialisable receiver state: the bytes of all buffered frames. */
 export type ReceiverState = {
   readonly wires: readonly Uint8Array[];
   readonly parity: readonly Uint8Array[];
@@ -30,13 +30,13 @@ export type ReceiverState = {
 
 export interface StreamReport {
   readonly state: "receiving" | "complete" | "corrupt";
-  /** Every frame that is missing: below the end where that is known, else below the highest that has come. */
+  /** Missing frames, up to the end of the stream if known, else up to the highest received. */
   readonly missing: readonly Range[];
   readonly held: number;
   readonly heldBytes: number;
   readonly duplicates: number;
   readonly hearts: number;
-  /** Frames that parity brought back. */
+  /** Frames recovered from parity. */
   readonly recovered: number;
 }
 
@@ -50,7 +50,7 @@ export class StreamReceiver {
   readonly #announced: Announced;
   readonly #decoding: DecodeOptions;
   readonly #held = new Map<number, Held>();
-  /** By the number of their first frame. */
+  /** Keyed by first frame number. */
   readonly #blocks = new Map<number, ParityBlock>();
   #parity: Uint8Array[] = [];
   #bytes = 0;
@@ -60,8 +60,8 @@ export class StreamReceiver {
   #isIntact: boolean | undefined;
 
   /**
-   * @param state what {@link state} gave before, to go on from there
-   * @param room how many bytes it may hold now, where it shares its room with others
+   * @param state a saved {@link state} to resume from
+   * @param room bytes currently available, if the buffer is shared
    */
   constructor(
     limits = RECEIVER_LIMITS,
@@ -85,10 +85,10 @@ export class StreamReceiver {
   }
 
   /**
-   * Takes a frame of this stream.
-   * @param wire its bytes, which must not change any more
-   * @param frame the same, decoded
-   * @throws StreamError `too-long`, `conflict`, `bad-control` or `beyond-end`; the receiver is as it was before
+   * Receives a frame of this stream.
+   * @param wire the encoded frame, which must not be modified afterwards
+   * @param frame the decoded frame
+   * @throws StreamError `too-long`, `conflict`, `bad-control` or `beyond-end`; the state is unchanged
    */
   receive(wire: Uint8Array, frame: DecodedFrame): Outcome {
     const counter = counterOf(frame.frameSeq);
@@ -99,12 +99,11 @@ export class StreamReceiver {
     return outcome;
   }
 
-  /** What HEAD said; undefined until it has come. */
+  /** The HEAD message, once received. */
   get head(): Head | undefined {
     return this.#announced.head;
   }
 
-  /** Bytes of all frames that are held. */
   get heldBytes(): number {
     return this.#bytes;
   }
@@ -122,21 +121,27 @@ export class StreamReceiver {
     };
   }
 
-  /** What to tell the sender: an ack, or what is missing; undefined where nothing is known to be. */
+  /** Feedback for the sender: an ACK, a NACK, or undefined if no gap is known. */
   answer(): JsonObject | undefined {
     const { state, missing } = this.report();
     if (state === "complete") return ackDocument();
     return missing.length === 0 ? undefined : nackDocument(missing.slice(0, NACK_RANGES_MAX));
   }
 
-  /** The data frames in their order. @throws StreamError `incomplete` or `corrupt` */
+  /**
+   * The data frames in order.
+   * @throws StreamError `incomplete` or `corrupt`
+   */
   frames(): readonly DecodedFrame[] {
     if (this.#isIntact === undefined) throw new StreamError("incomplete", "Frames of the stream are missing.");
     if (!this.#isIntact) throw new StreamError("corrupt", "The stream's bytes are not those that were announced.");
     return this.#dataFrames();
   }
 
-  /** The payloads put together. @throws StreamError `incomplete` or `corrupt` */
+  /**
+   * The concatenated payloads.
+   * @throws StreamError `incomplete` or `corrupt`
+   */
   bytes(): Uint8Array {
     return joinedBytes(payloadsOf(this.frames()));
   }
@@ -191,7 +196,7 @@ export class StreamReceiver {
         if (counterOf(frame.frameSeq) === "stream" && this.#takeFrame(wire, frame) === "accepted") this.#recovered++;
       } catch (error) {
         if (!(error instanceof FrameError || error instanceof StreamError)) throw error;
-        // Parity that belongs to other frames recovers nothing, and need not be tried with every frame.
+        // This parity belongs to other frames: drop it instead of retrying on every frame.
         this.#blocks.delete(block.first);
       }
     }
@@ -203,7 +208,7 @@ export class StreamReceiver {
     return frames;
   }
 
-  /** All frames are there: are they what was announced? */
+  /** Verifies the complete stream against HEAD and TAIL. */
   #finish(): void {
     this.#isIntact = this.#announced.isMetBy(payloadsOf(this.#dataFrames()));
     this.#blocks.clear();
@@ -212,7 +217,7 @@ export class StreamReceiver {
   }
 }
 
-/** The control message in a frame, where it is one. */
+/** Returns the frame's control message, if it has one. */
 export function controlOf({ type, slices, strongTail }: DecodedFrame): Control | undefined {
   const document = type === TYPE.sync && slices.length > 0 ? lookAtJson(slices[0]) : undefined;
   const control = document && readControl(document, slices.slice(1));

@@ -1,12 +1,11 @@
 /**
- * Erasure coding: parity shards that stand in for lost data shards, one for one, whichever they are. The code is the
- * Reed–Solomon code of a Cauchy matrix (J. Blömer et al., An XOR-based erasure-resilient coding scheme, 1995): each of its
- * square submatrices can be inverted. Data shard i belongs to the element i of the field, parity shard j to 255 − j; the
- * coefficient is the inverse of their sum.
+ * Reed–Solomon erasure coding: each parity shard can replace any one lost data shard. Uses a Cauchy matrix, in which every square submatrix
+ * is invertible (J. Blömer et al., An XOR-based erasure-resilient coding scheme, 1995). Data shard i maps to field element i, parity shard
+ * j to 255 − j; the coefficient is the inverse of their sum.
  */
 import { addScaled, inverse, multiply } from "./galois.ts";
 
-/** Data and parity shards together: the field has no more elements. */
+/** Maximum of data plus parity shards: the size of the field. */
 export const SHARDS_MAX = 256;
 
 function coefficient(parity: number, data: number): number {
@@ -21,7 +20,7 @@ function requireShards(data: number, parity: number): void {
 }
 
 /**
- * Parity shards, each as long as the longest data shard; shorter ones count as if zeros followed.
+ * Computes parity shards as long as the longest data shard; shorter shards are zero-padded.
  * @throws RangeError for too many shards, or no data
  */
 export function parityShards(data: readonly Uint8Array[], parity: number): readonly Uint8Array[] {
@@ -37,10 +36,10 @@ export function parityShards(data: readonly Uint8Array[], parity: number): reado
 }
 
 /**
- * The missing data shards, by index, at the length of the parity shards.
- * @param data in their places, undefined where missing
- * @param parity by their number: at least as many as are missing; all of one length, none shorter than a data shard
- * @throws RangeError where there are too few
+ * Recovers the missing data shards, keyed by index and padded to the parity length.
+ * @param data undefined where a shard is missing
+ * @param parity by index, at least one per missing shard; of equal length, none shorter than a data shard
+ * @throws RangeError for too few parity shards
  */
 export function recoverShards(
   data: readonly (Uint8Array | undefined)[],
@@ -50,7 +49,7 @@ export function recoverShards(
   if (missing.length > parity.size)
     throw new RangeError(`${missing.length} shards are missing; ${parity.size} parity shards replace fewer.`);
   const used = [...parity].slice(0, missing.length);
-  // What the parity shards say of the missing shards alone.
+  // Subtract the known data shards from the parity.
   const sums = used.map(([j, shard]) => {
     const sum = shard.slice();
     data.forEach((bytes, i) => {
@@ -63,11 +62,11 @@ export function recoverShards(
   return new Map(missing.map((i, n) => [i, sums[n]]));
 }
 
-/** Gauss–Jordan: turns the matrix into the identity, doing to the sums what it does to the rows. */
+/** Gauss–Jordan elimination, applying the same row operations to `sums`. */
 function eliminate(matrix: readonly Uint8Array[], sums: readonly Uint8Array[]): void {
   const size = matrix.length;
   for (let column = 0; column < size; column++) {
-    // No pivot is 0: it is a quotient of determinants of leading submatrices, all of them of Cauchy's kind.
+    // The pivot is never 0: it is a quotient of determinants of leading Cauchy submatrices.
     scale(matrix[column], sums[column], inverse(matrix[column][column]));
     for (let row = 0; row < size; row++) {
       if (row === column) continue;

@@ -1,4 +1,4 @@
-/** The sending end of a stream: hands out its frames in order, then again what is asked for. */
+/** Stream sender: emits frames in order and retransmits those that are NACKed. */
 import { md5Hex, xxh3Hex } from "../../../base/hashes.ts";
 import type { EncodeOptions } from "../vframe/encode.ts";
 import { encodeFrame } from "../vframe/encode.ts";
@@ -12,27 +12,27 @@ import { HEART_BASE, PARITY_BASE } from "./numbering.ts";
 import { type ParityPlan, parityOf } from "./parity.ts";
 import { StreamError } from "./stream-error.ts";
 
-/** What all frames of a stream have in common. */
+/** Settings shared by all frames of a stream. */
 export interface StreamOptions extends EncodeOptions {
   readonly streamId: number;
   readonly spaceHash32: number;
   readonly modality: Frame["modality"];
   readonly direction: Direction;
-  /** TAIL carries the xxh3-64 as well. Default: true. */
+  /** Include the xxh3-64 in TAIL. Default: true. */
   readonly strongTail?: boolean;
   /** Default: none. */
   readonly parity?: ParityPlan;
-  /** Fields that HEAD carries besides; their names begin with `x-`. */
+  /** Extra HEAD fields; names must start with `x-`. */
   readonly extensions?: JsonObject;
 }
 
-/** What a sender is, as plain data. */
+/** Serialisable sender state. */
 export type SenderState = {
-  /** In the order of sending: the number of a stream frame, or null for parity, and the bytes. */
+  /** In send order: sequence number (null for parity) and encoded frame. */
   readonly frames: readonly (readonly [seq: number | null, wire: Uint8Array])[];
-  /** Index of the next frame that was never sent. */
+  /** Index of the first unsent frame. */
   readonly next: number;
-  /** Numbers of frames that are to be sent again. */
+  /** Sequence numbers to retransmit. */
   readonly again: readonly number[];
   readonly hearts: number;
   readonly isAcknowledged: boolean;
@@ -42,14 +42,14 @@ export class StreamSender {
   readonly #options: StreamOptions;
   #frames: SenderState["frames"];
   #next = 0;
-  /** In the order in which they were asked for. */
+  /** In request order. */
   #again = new Set<number>();
   #hearts = 0;
   #isAcknowledged = false;
 
   /**
-   * Encodes all frames at once: what is sent again must be the same bytes.
-   * @throws FrameError where a message fits into no frame
+   * Encodes all frames up front, so that retransmissions are byte-identical.
+   * @throws FrameError if a message does not fit in a frame
    */
   constructor(content: readonly Message[] | SenderState, options: StreamOptions) {
     this.#options = options;
@@ -80,7 +80,6 @@ export class StreamSender {
     return this.#isAcknowledged;
   }
 
-  /** Frames that are to be sent again. */
   get againCount(): number {
     return this.#again.size;
   }
@@ -90,13 +89,13 @@ export class StreamSender {
     return this.#again.size > 0 || this.#next < this.#frames.length;
   }
 
-  /** Asks for the last frame again: who hears it says what is missing. */
+  /** Queues the last frame again to elicit an ACK or NACK. */
   probe(): void {
     const last = this.#frames.reduce((highest, [seq]) => Math.max(highest, seq ?? 0), 0);
     if (!this.#isAcknowledged) this.#again.add(last);
   }
 
-  /** The next frame to send: those that were asked for again come first. */
+  /** The next frame to send; retransmissions come first. */
   next(): Uint8Array | undefined {
     for (const seq of this.#again) {
       this.#again.delete(seq);
@@ -105,14 +104,14 @@ export class StreamSender {
     return this.#next < this.#frames.length ? this.#frames[this.#next++][1] : undefined;
   }
 
-  /** A sign of life. */
+  /** Encodes a heartbeat frame. */
   heart(): Uint8Array {
     const { streamId, spaceHash32, modality, sealer } = this.#options;
     const frame: Frame = { ...heart(), streamId, spaceHash32, modality, frameSeq: HEART_BASE + BigInt(this.#hearts++) };
     return encodeFrame(frame, sealer === undefined ? {} : { sealer });
   }
 
-  /** Takes what the receiver answers. Frames that it misses, but that were never sent, will be in any case. */
+  /** Handles an ACK or NACK. NACKed frames that have not been sent yet are ignored. */
   answer(control: Control): void {
     if (control.kind === "ack") {
       this.#isAcknowledged = true;
@@ -141,7 +140,7 @@ function encoded(messages: readonly Message[], options: StreamOptions): SenderSt
   return withParity(wires, parity, options);
 }
 
-/** Each block of frames, its parity behind it. */
+/** Appends parity frames to each block of frames. */
 function withParity(wires: readonly Uint8Array[], plan: ParityPlan, options: StreamOptions): SenderState["frames"] {
   if (!(plan.data >= 1)) throw new StreamError("bad-control", `Parity of ${plan.data} frames.`);
   const frames: (readonly [number | null, Uint8Array])[] = [];

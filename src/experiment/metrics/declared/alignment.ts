@@ -1,4 +1,4 @@
-/** Metrics of Procrustes alignment, measured against the true rotations. */
+/** Metrics of Procrustes alignment, measured against the ground-truth rotations. */
 import type { Network } from "../../../../sim/net/network.ts";
 import type { AlignmentRecord } from "../alignment.ts";
 import type { Declarations } from "../declaration.ts";

@@ -1,4 +1,7 @@
-/** Metrics of the audience's beliefs, over the judged pairs of a sensing node and another member. */
+/**
+ * Metrics of the subscribers' estimates (event detection, age of information, error) over the evaluated sensor–subscriber pairs, and of
+ * suppression.
+ */
 import type { Tally } from "../../beliefs/tally.ts";
 import type { Declarations } from "../declaration.ts";
 
@@ -159,7 +162,7 @@ export const BELIEFS = {
   },
 } as const satisfies Declarations<Tally>;
 
-/** The sum of what is defined; `null` where nothing is. */
+/** Sum of the values other than NaN; `null` if there are none. */
 function sumOf(values: Float64Array): number | null {
   const defined = values.filter((value) => !Number.isNaN(value));
   return defined.length === 0 ? null : defined.reduce((sum, value) => sum + value, 0);

@@ -1,4 +1,4 @@
-/** Metrics of phase locking. */
+/** Phase-locking metrics. */
 import type { CoherenceRecord } from "../coherence.ts";
 import type { Declarations } from "../declaration.ts";
 

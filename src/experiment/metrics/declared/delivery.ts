@@ -1,4 +1,4 @@
-/** What became of messages and frames. */
+/** Delivery metrics: PDR, latency, hops, losses, direct messages and recovery from faults. */
 import type { Declarations } from "../declaration.ts";
 import type { SeenRun } from "../seen-run.ts";
 

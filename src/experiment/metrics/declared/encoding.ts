@@ -1,4 +1,7 @@
-/** What encoding adds to latency and energy. Latencies are of deliveries, so their means add up to that of `latencyS`. */
+/**
+ * Metrics of computation: encoding latency and energy, and language-model throughput. Latencies are per delivery, so their means add up to
+ * that of `latencyS`.
+ */
 import type { Declarations } from "../declaration.ts";
 import type { SeenRun } from "../seen-run.ts";
 

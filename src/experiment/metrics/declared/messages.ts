@@ -1,8 +1,8 @@
-/** What became of messages that people wrote to one node; `null` where nobody did. */
+/** Metrics of direct (user-to-node) messages. */
 import type { Declarations } from "../declaration.ts";
 import type { SeenRun } from "../seen-run.ts";
 
-/** How often that was noted, where anybody wrote. */
+/** Reads a counter; `null` if no direct message was sent. */
 const noted =
   (fact: string) =>
   ({ record: { facts } }: SeenRun): number | null =>

@@ -1,4 +1,4 @@
-/** Metrics of how a network recovers from faults. */
+/** Metrics of recovery from faults. */
 import type { Declarations } from "../declaration.ts";
 import type { Recovery } from "../recovery.ts";
 

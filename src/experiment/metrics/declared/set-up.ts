@@ -1,4 +1,4 @@
-/** Metrics of what comes before readings: joining a network, and alignment where encoders differ. */
+/** Metrics of set-up: network joins, and alignment between different encoders. */
 import type { Declarations } from "../declaration.ts";
 import type { SetUpRecord } from "../set-up.ts";
 

@@ -1,4 +1,4 @@
-/** Metrics of silence at its source, where the truth is known. */
+/** Metrics of suppression at the source, against ground truth. */
 import type { Declarations } from "../declaration.ts";
 import type { SeenRun } from "../seen-run.ts";
 

@@ -1,4 +1,4 @@
-/** Metrics of the start-up and the warm-up, which all others leave out where there is a warm-up. */
+/** Metrics of network start-up: its cost, the warm-up (which the other metrics exclude), joins, alignment and phase locking. */
 import type { Declarations } from "../declaration.ts";
 import type { RunRecord } from "../record.ts";
 import type { StartupRecord } from "../startup.ts";

@@ -1,4 +1,4 @@
-/** How fast language models write, and what that takes. */
+/** Language-model token rate, latency and energy. */
 import type { Declarations } from "../declaration.ts";
 import type { SeenRun } from "../seen-run.ts";
 

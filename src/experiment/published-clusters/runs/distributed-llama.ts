@@ -1,4 +1,4 @@
-/** b4rtaz/distributed-llama: tensor parallelism, weights in 4 bits, states in 8. */
+/** Published runs of b4rtaz/distributed-llama: tensor parallelism, 4-bit weights, 8-bit states. */
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
@@ -9,7 +9,7 @@ import { cloud, gigabit, quickWifi } from "../networks.ts";
 const REPOSITORY = "b4rtaz/distributed-llama";
 const README = `${REPOSITORY}, README, June 2024`;
 
-/** Q40: four bits, and a scale of 16 for each 32 weights. */
+/** Q40: 4 bits per weight, plus a 16-bit scale per 32 weights. */
 const q40 = (name: keyof typeof languageModels): LanguageModel => ({
   ...languageModels[name],
   weightBits: 4.5,
@@ -19,7 +19,7 @@ const tiny = q40("tinyllama-1.1b");
 const [llama7, llama13, llama70] = [q40("llama-2-7b"), q40("llama-2-13b"), q40("llama-2-70b")];
 const llama8 = q40("llama-3-8b");
 
-/** Computing times of one machine, from the README. Up to version 0.11 the output matrix takes longer than its bytes say. */
+/** Single-machine compute times from the README. Up to version 0.11 the output matrix is slower than its size implies. */
 const [pi5, pi5OutputBits] = machineWithSlowOutput([
   { model: llama7, ms: 434.84 },
   { model: llama8, ms: 556.67 },
@@ -29,12 +29,12 @@ const [vm, vmOutputBits] = machineWithSlowOutput([
   { model: llama13, ms: 182.88 },
   { model: llama70, ms: 907.25 },
 ]);
-/** One run only: its output matrix is as slow beside its layers as a Raspberry Pi 5's. */
+/** Only one run is published, so the output matrix's slowdown is taken from the Raspberry Pi 5. */
 const pi4 = machineOf({ model: { ...llama7, outputBits: pi5OutputBits }, ms: 1307.94 });
 const nuc = machineOf({ model: llama8, ms: 181.43 });
 
 interface Version {
-  /** Sums of a layer; each takes two messages one after another. */
+  /** All-reduce operations per layer; each takes two sequential messages. */
   readonly perLayer: number;
   readonly through: "first" | "all";
 }

@@ -1,4 +1,4 @@
-/** exo-explore/exo: pipelines and tensor parallelism on Apple's computers. */
+/** Published runs of exo-explore/exo: pipeline and tensor parallelism on Apple computers. */
 import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
@@ -9,7 +9,7 @@ import { gigabit, thunderbolt, thunderboltRdma, wifi } from "../networks.ts";
 const EXO = "exo-explore/exo";
 const unit = "tokens/s";
 
-/** As MLX keeps weights: a scale and an offset of 16 bits for each 64. */
+/** MLX quantisation: a 16-bit scale and offset per 64 weights. */
 const mlx = (name: "llama-4-scout" | "llama-4-maverick", bits: number): LanguageModel => ({
   ...languageModels[name],
   name: `${languageModels[name].name} in ${bits} bits`,
@@ -37,10 +37,10 @@ const studios = (machines: number, model: LanguageModel, published: string, spli
 
 const small = languageModels["llama-3.2-3b"];
 const gptOss = languageModels["gpt-oss-120b"];
-/** 110 GB of GLM: its shape does not count beside the time that four machines take over the fast cable. */
+/** GLM (110 GB). Its shape is a stand-in; only the time of four machines over the fast cable matters. */
 const glm = { ...languageModels["qwen-3-235b-a22b"], name: "GLM", layers: 92 };
 const GLM_MS = MS_PER_S / 25.4;
-/** What the machines themselves take of that time: messages and handling are simulated. */
+/** Subtracted to get the compute time, since messages and handling are simulated. */
 const HANDED_ON_MS = 4 * (1.8 + 0.02);
 const glmStudio = machineOf({ model: glm, ms: GLM_MS - HANDED_ON_MS });
 

@@ -1,4 +1,4 @@
-/** ggml-org/llama.cpp with RPC: its layers lie on several computers, which work in turn. */
+/** Published runs of ggml-org/llama.cpp with RPC: layers are spread over computers that work in turn. */
 import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { MachineSpeed } from "../../../../sim/protocol/mesh/machine.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
@@ -11,9 +11,9 @@ const CLUSTER = "geerlingguy/ai-benchmarks, issue 21";
 const tinyF16 = { ...languageModels["tinyllama-1.1b"], weightBits: 16, outputBits: 16 };
 const gptOss = languageModels["gpt-oss-120b"];
 const big = languageModels["llama-3.1-405b"];
-/** 227 GB: experts are said to have fewer bits than the rest, and here take what the rest leaves. */
+/** 227 GB. The experts reportedly have fewer bits than the rest; here they fill the remaining size. */
 const r1Q2 = { ...languageModels["deepseek-r1"], expertBits: 2.66 };
-/** Its shape is not named; the time of one machine alone counts. */
+/** The source does not name the model; only the single-machine time matters. */
 const of27 = { ...languageModels["gemma-3-27b"], name: "27B" };
 
 const cm5 = machineOf({ model: languageModels["llama-3.2-3b"], ms: MS_PER_S / 6.07 });

@@ -1,4 +1,4 @@
-/** Petals over long distances, and tensor parallelism on two GB10. */
+/** Further published runs: Petals over long distances, and tensor parallelism on two GB10 or four Framework Desktops. */
 import { MS_PER_S } from "../../../../sim/base/units.ts";
 import type { LanguageModel } from "../../../../sim/protocol/resonance/inference/language-model.ts";
 import { languageModels } from "../../../../sim/protocol/resonance/inference/language-models.ts";
@@ -9,13 +9,13 @@ import { framework } from "./llama-cpp.ts";
 
 const unit = "tokens/s";
 
-/** Its feed-forward network has two matrices of four times the width, which are as many weights as three of this. */
+/** Its feed-forward network has two matrices of four times the width; `hidden` gives three matrices as many weights. */
 const bloom: LanguageModel = {
   ...{ name: "BLOOM 176B", source: "bigscience/bloom, config.json, from memory" },
   ...{ layers: 70, width: 14_336, keyWidth: 14_336, keyHeads: 112, hidden: 38_229, vocabulary: 250_880, weightBits: 8 },
 };
 
-/** Between servers that are near each other, messages take next to nothing of this time. */
+/** Between nearby servers, message time is negligible. */
 const server = (stepsPerS: number) => machineOf({ model: bloom, ms: MS_PER_S / stepsPerS });
 
 const petals = (servers: number, layers: readonly number[], near: number, published: string): PublishedRun => ({
@@ -57,7 +57,7 @@ export const others: readonly PublishedRun[] = [
   petals(3, [23, 23, 24], 1.71, "1.23"),
   petals(12, [5, 5, 6, 6, 6, 6, 6, 6, 6, 6, 6, 6], 1.24, "0.57"),
   {
-    // The model is not named; one machine's time counts.
+    // The source does not name the model; only the single-machine time matters.
     row: "unsloth: a model on 2 GB10",
     ...{ published: "162.4", unit: "ms/token", source: "unslothai/unsloth, pull 10280" },
     cluster: pair(llama8, machineOf({ model: llama8, ms: 332.7 })),

@@ -1,18 +1,15 @@
-/**
- * Settings that may turn a verdict, and over which values each of them is plausible: what `resonance sweep --flip` varies, one
- * at a time.
- */
+/** Plausible ranges of the settings that `resonance sweep --flip` varies. */
 import type { Written } from "../../../scenario/sweep/axis.ts";
 
-/** Settings of the world by their path, or one that protocols have each for themselves. */
+/** Paths of World settings, or the name of a per-protocol setting. */
 type Where = { readonly paths: readonly string[] } | { readonly ofProtocols: string };
 
 export type PlausibleRange = Where & {
-  /** In sentences: "listening interval". */
+  /** Display name: "listening interval". */
   readonly name: string;
-  /** From the smallest on; `options`: all that the setting can be; `widths`: factors by which an interval is widened. */
+  /** Ascending values; `options`: all choices; `widths`: scale factors for an interval. */
   readonly values: readonly Written[] | "options" | { readonly widths: readonly number[] };
-  /** Why just these. */
+  /** Rationale for the values. */
   readonly source: string;
 };
 

@@ -1,17 +1,17 @@
-/** Settings that were varied alone: in which cells of a plan they stand, and what came of them. */
+/** Reads the results of one-at-a-time variations (`--flip`) from a store. */
 import type { SweepStore } from "../store.ts";
 import type { Arm, FlipRange, FlipStep, Study } from "../study.ts";
 
-/** As a store notes it: each step by its first cell; those of the scenario's own settings begin at 0. */
+/** Stored form: each step by its first cell. The scenario's own settings start at cell 0. */
 export interface PlannedFlip {
-  /** So many cells each step has. */
+  /** Cells per step. */
   readonly cells: number;
   readonly ranges: readonly (Omit<FlipRange, "steps"> & {
     readonly steps: readonly (Pick<FlipStep, "value"> & { readonly from: number })[];
   })[];
 }
 
-/** The arms of a plan, parted into those of the scenario's own settings and those that were varied. */
+/** Splits a plan's arms into the scenario's own and those of the variations. */
 export function flipOf(
   store: SweepStore,
   { cells, ranges }: PlannedFlip,

@@ -1,4 +1,4 @@
-/** Which settings of a scenario can be varied alone, and through which steps. */
+/** One-at-a-time sensitivity analysis: which settings of a scenario are varied, and over which values. */
 import { scenarioDescription } from "../../../scenario/description.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import type { Parameters, Written } from "../../../scenario/sweep/axis.ts";
@@ -7,28 +7,31 @@ import { writtenOf } from "../../../scenario/sweep/written.ts";
 import { type FoundSetting, settingAt } from "../../build/setting-at.ts";
 import { PLAUSIBLE_RANGES, type PlausibleRange } from "./ranges.ts";
 
-/** One value of a setting that is varied alone. */
+/** One value of a varied setting. */
 export interface StepAlone {
-  /** `null` where the scenario gives protocols different values of it. */
+  /** `null` if the scenario's protocols have different values. */
   readonly value: Written;
-  /** By path; settings that protocols have each for themselves move together. */
+  /** By path; per-protocol settings change together. */
   readonly parameters: Parameters;
 }
 
-/** A setting that is varied while all others stay as the scenario has them. */
+/** A setting that is varied while all others keep the scenario's values. */
 export interface VariedAlone {
   readonly name: string;
   readonly source: string;
-  /** Whether steps go from small to large. */
+  /** Whether the steps ascend. */
   readonly isOrdered: boolean;
   readonly steps: readonly StepAlone[];
-  /** Position of the scenario's own step. */
+  /** Index of the scenario's own step. */
   readonly own: number;
 }
 
 type Entries = { readonly [protocol: string]: { readonly kind: string } };
 
-/** What of the {@link PLAUSIBLE_RANGES} a scenario has. @param taken paths that are varied otherwise */
+/**
+ * Returns the {@link PLAUSIBLE_RANGES} that apply to a scenario.
+ * @param taken paths that are already swept
+ */
 export function variedAlone(
   { readable }: Pick<Scenario, "readable">,
   taken: ReadonlySet<string> = new Set(),
@@ -77,7 +80,7 @@ function stepsOf(range: PlausibleRange, found: readonly Located[]): VariedAlone 
   return { name, source, isOrdered, steps: steps.toSpliced(place, 0, ownStep), own: place };
 }
 
-/** How many of the values stand before the scenario's own. */
+/** Number of values before the scenario's own. */
 function placeIn({ values }: PlausibleRange, [own, ...tried]: readonly (number | string)[], others: number): number {
   if (typeof values === "object" && "widths" in values) return values.widths.filter((width) => width < 1).length;
   return Math.min(others, tried.filter((key) => typeof key === "number" && key < Number(own)).length);
@@ -91,10 +94,10 @@ function valuesOf({ values }: PlausibleRange, parameter: FoundSetting["parameter
 }
 
 const AMOUNT = /^(-?[\d.]+(?:e[+-]?\d+)?)\s*(.*)$/iu;
-/** Digits that a computed bound keeps. */
+/** Significant digits of a computed bound. */
 const DIGITS = 6;
 
-/** An interval about the same middle: "[35 Hz, 65 Hz]" for half of [20 Hz, 80 Hz]. */
+/** Scales an interval about its midpoint: half of [20 Hz, 80 Hz] is "[35 Hz, 65 Hz]". */
 function widenedBy(factor: number, interval: unknown): Written | undefined {
   if (!Array.isArray(interval)) return undefined;
   const [low, high] = interval.map((bound) => AMOUNT.exec(String(bound)) ?? []);
@@ -105,7 +108,7 @@ function widenedBy(factor: number, interval: unknown): Written | undefined {
   return writtenOf(bounds.map((bound) => (unit === "" ? bound : `${bound} ${unit}`)));
 }
 
-/** As written; a loss model that loses each frame alike is its share, and none is "0 %". */
+/** The written form; Bernoulli loss becomes its rate, and no loss "0 %". */
 function ownOf(value: unknown): Written {
   const { kind, rate } = (value ?? {}) as { readonly kind?: string; readonly rate?: Written };
   if (kind === "none" || value === "none") return "0 %";

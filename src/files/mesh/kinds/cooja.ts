@@ -1,4 +1,4 @@
-/** Cooja's simulations (.csc): where its motes stand, and the links of a directed graph. */
+/** Reads Cooja simulations (.csc): mote positions and directed-graph links. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import type { MeshKind } from "../mesh-kind.ts";
 import { elementsOf, textIn, type XmlElement } from "../xml.ts";
@@ -9,7 +9,7 @@ export const cooja: MeshKind = {
   read: ({ xml }) => ({ nodes: elementsOf(xml, "mote").map(moteOf), links: elementsOf(xml, "edge").flatMap(linkOf) }),
 };
 
-/** Positions are attributes of `pos`, or elements beside each other in older files. */
+/** Coordinates are attributes of `pos`, or sibling elements in older files. */
 function moteOf(mote: XmlElement, i: number): MeshNode {
   const settings = elementsOf(mote, "interface_config");
   const id = settings.map((one) => textIn(one, "id")).find((text) => text !== "") ?? String(i + 1);
@@ -22,7 +22,7 @@ function moteOf(mote: XmlElement, i: number): MeshNode {
   return { name: `mote-${id}`, ids: [id], where: `mote ${id}`, place };
 }
 
-/** Of the frames that one mote sends, the other receives this share. */
+/** An edge's `ratio` is its frame delivery ratio. */
 function linkOf(edge: XmlElement): readonly MeshLink[] {
   const [to] = elementsOf(edge, "dest");
   const [heard, hearer] = [textIn(edge, "source"), to === undefined ? "" : textIn(to, "radio")];

@@ -1,8 +1,8 @@
-/** Tables as command lines print them, with a frame of lines around each cell. */
+/** Cell borders in tables printed by command-line tools. */
 
 const BARS = /[|│┃║]/u;
 
-/** The rows by the names of their columns, in small letters, as the first line has them. */
+/** Parses a table with cell borders into rows keyed by lower-case heading. */
 export function framedRows(text: string): readonly { readonly [column: string]: string }[] {
   const lines = text.split(/\r\n|\r|\n/u).flatMap((line) => {
     const [, ...cells] = line.trim().split(BARS);

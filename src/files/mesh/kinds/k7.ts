@@ -1,4 +1,4 @@
-/** K7 traces of links, as test beds of IEEE 802.15.4 record them (K. Brun-Laguna et al.): a line of JSON above a table. */
+/** Reads K7 link traces from IEEE 802.15.4 testbeds (K. Brun-Laguna et al.): a JSON line followed by a table. */
 import { SettingError } from "../../../../sim/base/setting-error.ts";
 import type { MeshLink } from "../../site/mesh.ts";
 import type { MeshKind } from "../mesh-kind.ts";
@@ -21,7 +21,7 @@ export const k7: MeshKind = {
       const known = sums.get(key) ?? { sum: 0, count: 0 };
       sums.set(key, { sum: known.sum + share, count: known.count + 1 });
     }
-    // What a link delivers over all channels and times is what hopping over them delivers.
+    // The mean PDR over all channels and times equals the PDR with channel hopping.
     const links = Array.from(sums, ([key, { sum, count }]): MeshLink => {
       const [hearer, heard] = key.split(",") as [string, string];
       return { where: `${heard} to ${hearer}`, hearer, heard, quality: { kind: "loss", value: 1 - sum / count } };

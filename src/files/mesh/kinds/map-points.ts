@@ -1,4 +1,4 @@
-/** Points with names, as programs for maps save them: KML, GPX and GeoJSON. */
+/** Reads named points from KML and GPX map files. */
 import type { MeshNode } from "../../site/mesh.ts";
 import type { MeshKind } from "../mesh-kind.ts";
 import { elementsOf, textIn, type XmlElement } from "../xml.ts";
@@ -10,7 +10,7 @@ export const kml: MeshKind = {
     const nodes = elementsOf(xml, "Placemark").flatMap((mark, i) => {
       const [point] = elementsOf(mark, "Point");
       const [x, y, heightM] = point === undefined ? [] : textIn(point, "coordinates").split(",").map(Number.parseFloat);
-      // Programs write a height of 0 where they know none.
+      // An unknown height is written as 0.
       return pointOf(textIn(mark, "name"), `placemark ${i + 1}`, [x, y, heightM || undefined]);
     });
     return { nodes, links: [] };

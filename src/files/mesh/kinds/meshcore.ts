@@ -1,11 +1,11 @@
-/** MeshCore's contacts, as its programs save them, and the data of its map: by key or in a list. */
+/** Reads MeshCore contact exports and map data, keyed or as a list. */
 import type { MeshNode, MeshRole, Place } from "../../site/mesh.ts";
 import type { MeshKind } from "../mesh-kind.ts";
 import { isObject, type JsonObject, type MeshText, placeAt } from "../mesh-text.ts";
 
-/** Types of MeshCore's adverts: chat, repeater, room server, sensor. Only repeaters pass messages on. */
+/** By advert type: chat, repeater, room server, sensor. Only repeaters forward messages. */
 const ROLES: readonly (MeshRole | undefined)[] = [undefined, "leaf", "relay", "leaf", "leaf"];
-/** So many digits of a key tell contacts apart, as MeshCore's programs show them. */
+/** Length of the key prefix that identifies a contact in MeshCore's apps. */
 const SHOWN_DIGITS = 12;
 
 export const meshcore: MeshKind = {
@@ -32,7 +32,7 @@ function nodeOf(one: JsonObject, i: number): MeshNode {
   };
 }
 
-/** 0, 0 stands for a contact that does not tell its place. */
+/** 0, 0 means that the contact shares no position. */
 function placeOf({ adv_lat: latitude, adv_lon: longitude }: JsonObject): Place | undefined {
   return latitude === 0 && longitude === 0 ? undefined : placeAt(latitude, longitude);
 }

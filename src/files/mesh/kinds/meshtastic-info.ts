@@ -1,4 +1,4 @@
-/** What `meshtastic --info` prints: the nodes that a radio knows, as JSON among other lines. */
+/** Output of `meshtastic --info`: the radio's node database, as JSON among other lines. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import { qualityOf } from "../../site/quality.ts";
 import { jsonIn } from "../../table/json-records.ts";
@@ -36,7 +36,7 @@ function nodeOf(one: JsonObject): MeshNode {
   };
 }
 
-/** How well the radio hears a neighbour; of others, the ratio is that of the last hop, which is not named. */
+/** The link to a direct neighbour. For other nodes, the SNR is that of an unidentified last hop. */
 function heardBy(self: string, { num, snr, hopsAway }: JsonObject): readonly MeshLink[] {
   const quality = qualityOf(String(snr), "snr");
   const heard = nodeId(num);
@@ -45,7 +45,7 @@ function heardBy(self: string, { num, snr, hopsAway }: JsonObject): readonly Mes
     : [{ where: heard, hearer: self, heard, quality }];
 }
 
-/** Before version 2 the program printed its nodes as Python's dictionaries, one after the other. */
+/** Before version 2, the CLI printed nodes as consecutive Python dictionaries. */
 function pythonObjects(text: string): readonly unknown[] {
   const [, line = ""] = /^Nodes in mesh:\s*(\{.*\})\s*$/mu.exec(text) ?? [];
   const json = line

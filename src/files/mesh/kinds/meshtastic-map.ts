@@ -1,11 +1,10 @@
-/** Data of public maps of Meshtastic's nodes: those of meshmap.net, by number, and of Liam Cottle's map, in a list. */
+/** Public node maps: meshmap.net (keyed by node number) and Liam Cottle's map (a list). */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import { qualityOf } from "../../site/quality.ts";
 import type { MeshKind } from "../mesh-kind.ts";
 import { isObject, type JsonObject, type MeshText, placeAt } from "../mesh-text.ts";
 import { isPowered, nodeId, roleOf } from "./meshtastic.ts";
 
-/** Degrees are whole numbers of ten-millionths. */
 const PARTS = 1e7;
 
 export const meshtasticMap: MeshKind = {

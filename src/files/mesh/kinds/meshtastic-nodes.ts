@@ -1,4 +1,4 @@
-/** The table that `meshtastic --nodes` prints. */
+/** The table printed by `meshtastic --nodes`. */
 import type { MeshNode, Place } from "../../site/mesh.ts";
 import type { MeshKind } from "../mesh-kind.ts";
 import type { MeshText } from "../mesh-text.ts";

@@ -1,23 +1,23 @@
-/** What Meshtastic's nodes are called and do, in all files that its programs write. */
+/** Readers for Meshtastic data: `--info` and `--nodes` output, public maps, and NeighborInfo reports. */
 import type { MeshRole } from "../../site/mesh.ts";
 
-/** Meshtastic writes a node's number also as "!" and eight hexadecimal digits; people know nodes by these. */
+/** Formats a node number as the usual Meshtastic ID: "!" and eight hex digits. */
 export function nodeId(number: unknown): string {
   const known = typeof number === "string" && /^\d{6,}$/u.test(number) ? Number(number) : number;
   return typeof known === "number" ? `!${known.toString(16).padStart(8, "0")}` : String(known);
 }
 
-/** Roles that never pass messages on: https://meshtastic.org/docs/configuration/radio/device/#roles. */
+/** Roles that never forward messages: https://meshtastic.org/docs/configuration/radio/device/#roles. */
 const SILENT = /^(?:CLIENT_MUTE|CLIENT_HIDDEN|SENSOR|TRACKER|TAK_TRACKER|LOST_AND_FOUND)$/u;
 const RELAYING = /^(?:ROUTER|ROUTER_LATE|ROUTER_CLIENT|REPEATER)$/u;
 
-/** `undefined`: it passes messages on where nobody else does, as most do. */
+/** Maps a Meshtastic role; `undefined` for the usual client, which forwards only if no other node does. */
 export function roleOf(role: unknown): MeshRole | undefined {
   if (typeof role !== "string") return undefined;
   return RELAYING.test(role) ? "relay" : SILENT.test(role) ? "leaf" : undefined;
 }
 
-/** More than 100 % stands for a node with a power supply. */
+/** Whether a node is externally powered, reported as a battery level above 100 %. */
 export function isPowered(battery: unknown): boolean | undefined {
   if (battery === "Powered") return true;
   const percent = typeof battery === "string" ? Number.parseFloat(battery) : battery;

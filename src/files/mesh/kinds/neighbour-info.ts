@@ -1,4 +1,4 @@
-/** Meshtastic's NeighborInfo, as a gateway publishes it by MQTT: one JSON object a node, on lines or in a list. */
+/** NeighborInfo as published by an MQTT gateway: one JSON object per node, as lines or a list. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import { qualityOf } from "../../site/quality.ts";
 import type { MeshKind } from "../mesh-kind.ts";
@@ -9,7 +9,7 @@ interface Report {
   readonly where: string;
   readonly hearer: string;
   readonly neighbours: readonly JsonObject[];
-  /** Who has published it by MQTT; `undefined`: not known. */
+  /** The publishing gateway, if known. */
   readonly sender: unknown;
 }
 

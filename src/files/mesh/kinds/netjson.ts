@@ -1,4 +1,4 @@
-/** NetJSON's NetworkGraph, as routing daemons and map servers of community networks write it. */
+/** Reads NetJSON NetworkGraph files from routing daemons and community network maps. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import { deliveredBothWays, qualityOf } from "../../site/quality.ts";
 import type { MeshKind } from "../mesh-kind.ts";
@@ -28,7 +28,7 @@ function nodeOf({ id, label, local_addresses: addresses, properties }: JsonObjec
   };
 }
 
-/** OLSR knows which share of frames came from the neighbour (lq), and which arrived there (nlq); others only what both make of a link. */
+/** OLSR reports the delivery ratio from (lq) and to (nlq) the neighbour; others report only a combined cost. */
 function linksOf({ source, target, cost, properties }: JsonObject, isEtx: boolean): readonly MeshLink[] {
   const [from, to] = [String(source), String(target)];
   const { lq, nlq } = isObject(properties) ? properties : {};

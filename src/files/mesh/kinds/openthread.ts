@@ -1,11 +1,11 @@
-/** Tables of OpenThread's command line: who a node hears, and which routers hear each other. */
+/** Reads OpenThread CLI output: neighbour and router tables, and `meshdiag topology`. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import type { Quality } from "../../site/quality.ts";
 import type { MeshKind } from "../mesh-kind.ts";
 import type { MeshText } from "../mesh-text.ts";
 import { framedRows } from "./framed-table.ts";
 
-/** The node whose command line it is, where nothing says what it is called. */
+/** Fallback name of the node that ran the command. */
 const SELF = "this node";
 
 export const threadNeighbours: MeshKind = {
@@ -13,13 +13,13 @@ export const threadNeighbours: MeshKind = {
   is: (file) => rowsIn(file).length > 0,
   read(file) {
     const all = rowsIn(file);
-    // The table of routers has the node itself, which needs no hop to itself.
+    // The router table includes the node itself, with path cost 0.
     const own = all.find((row) => row["path cost"] === "0" && row.link === "0");
     const self = own?.["extended mac"] ?? SELF;
     const rows = all.filter((row) => row !== own);
     const nodes = rows.map((row): MeshNode => {
       const name = row["extended mac"]!;
-      // The last nine bits of a child's address are not 0 (Thread specification, 5.9.1).
+      // The low nine bits of a child's RLOC16 are non-zero (Thread specification, 5.9.1).
       const isChild = row.role === "C" || (Number(row.rloc16) & 0x1ff) !== 0;
       return { name, ids: [row.rloc16!], where: name, role: isChild ? "leaf" : "relay" };
     });
@@ -41,10 +41,7 @@ function rowsIn({ text }: MeshText): readonly { readonly [column: string]: strin
   return framedRows(text).filter((row) => /^(?!0{16})[\da-f]{16}$/iu.test(row["extended mac"] ?? ""));
 }
 
-/**
- * The least ratio of signal to noise, dB, that OpenThread calls a link quality of 1, 2 and 3 (OPENTHREAD_CONFIG_LINK_QUALITY…: link
- * margins above 2, 10 and 20 dB).
- */
+/** Minimum SNR in dB for OpenThread link qualities 1, 2 and 3 (link margins in OPENTHREAD_CONFIG_LINK_QUALITY…). */
 const MARGINS_DB = [undefined, 2, 10, 20] as const;
 
 function marginOf(quality: unknown): Quality | undefined {

@@ -1,4 +1,4 @@
-/** Devices of Home Assistant's ZHA with their neighbours, as its diagnostics and its web socket list them. */
+/** Home Assistant ZHA devices and their neighbours, from its diagnostics or WebSocket API. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import { heardAt } from "../../site/quality.ts";
 import type { MeshKind } from "../mesh-kind.ts";

@@ -1,9 +1,12 @@
-/** What all programs for Zigbee say alike: what devices are. */
+/** Readers for Zigbee networks exported by ZHA and Zigbee2MQTT. */
 import type { MeshRole } from "../../site/mesh.ts";
 
 const ROLES: { readonly [type: string]: MeshRole } = { coordinator: "gateway", router: "relay", enddevice: "leaf" };
 
-/** @param type "EndDevice", "End Device" or "end_device" */
+/**
+ * Maps a Zigbee device type to a mesh role.
+ * @param type "EndDevice", "End Device" or "end_device"
+ */
 export function roleOfDevice(type: unknown): MeshRole | undefined {
   return ROLES[
     String(type)

@@ -1,4 +1,4 @@
-/** Zigbee2MQTT's network map of type "raw", alone or as its answer by MQTT. */
+/** Zigbee2MQTT's "raw" network map, bare or inside its MQTT response. */
 import type { MeshLink, MeshNode } from "../../site/mesh.ts";
 import { heardAt } from "../../site/quality.ts";
 import type { MeshKind } from "../mesh-kind.ts";
@@ -40,7 +40,7 @@ function nodeOf(node: JsonObject): MeshNode {
   };
 }
 
-/** The target's table of neighbours has the source. Relationships above 3 are none any more (Zigbee specification, 2.4.4.3.2). */
+/** The source is in the target's neighbour table. Relationships above 3 are former ones (Zigbee specification, 2.4.4.3.2). */
 function linkOf(link: JsonObject): readonly MeshLink[] {
   const addressOf = (end: unknown, plain: unknown) => String((isObject(end) ? end.ieeeAddr : undefined) ?? plain);
   const heard = addressOf(link.source, link.sourceIeeeAddr);

@@ -1,4 +1,4 @@
-/** Which protocols a radio carries for a log: known before anything is simulated. */
+/** Checks, before simulating, which protocols a radio can carry for a log. */
 import { duration } from "../../../../reports/number.ts";
 import type { Protocol } from "../../../../sim/host.ts";
 import { carriedBy } from "../../../experiment/build/messages.ts";
@@ -14,25 +14,25 @@ import { isRead, thresholdOf } from "../choice.ts";
 import type { Readings } from "../readings.ts";
 import type { Rivals } from "../rivals.ts";
 
-/** What is asked about a log, as far as it decides what can be carried. */
+/** The parts of a question that determine feasibility. */
 interface Asked extends Rivals {
   readonly world: FreeSettings;
   readonly readings: Readings;
 }
 
-/** A protocol that goes one of the ways. */
+/** A protocol and the link technology it runs over. */
 interface Going {
   readonly name: string;
   readonly way: KnownWay;
-  /** Why the radio cannot carry its messages; `undefined`: it can. */
+  /** Why the radio cannot carry its messages; `undefined` if it can. */
   readonly trouble: SetupError | undefined;
-  /** Readings have to wait for others: one by one they take more time on the air than is allowed. */
+  /** Readings must be batched: sent singly, they exceed the airtime limit. */
   readonly mustWait: boolean;
 }
 
 /**
- * The question with those protocols alone that go one of the ways.
- * @throws {ScenarioError} where the radio carries none of them: messages are too long, or too many
+ * Restricts a question to the protocols that one of `ways` can carry.
+ * @throws {ScenarioError} if there is none: messages are too long or too frequent
  */
 export function carriedOver<Q extends Asked>(ways: readonly KnownWay[], question: Q, request: Request): Q {
   const { scenario, text } = required(
@@ -50,7 +50,7 @@ export function carriedOver<Q extends Asked>(ways: readonly KnownWay[], question
     }
   });
   const able = going.filter(({ trouble }) => trouble === undefined);
-  // The last has the fewest layers below it, so that its reason is the radio's own.
+  // The last has the fewest layers below it, so its error is due to the radio itself.
   const refused = going.at(-1);
   if (able.length === 0 && refused !== undefined)
     throw new ScenarioError([setupProblem(request, scenario, refused.trouble)]);
@@ -72,7 +72,7 @@ function batchOf(protocol: string): string {
   return `protocols.${protocol}.batch`;
 }
 
-/** Whether the radio has room for what a protocol sends at its most silent. */
+/** Checks frame size and airtime at the protocol's lowest message rate. */
 function loadOf(
   name: string,
   protocol: Protocol,
@@ -95,7 +95,7 @@ function loadOf(
   return { trouble: new SetupError(path, found, `one every ${allowed} at most, as the law allows`), mustWait: false };
 }
 
-/** The mean time from one message of a node to its next, with the coarsest threshold. */
+/** Mean interval between a node's messages at the coarsest threshold. */
 function betweenMessagesUs(question: Asked, protocol: string): number {
   const { series, durationUs } = question.readings;
   const { changes = [], tried = [] } = thresholdOf(question, protocol) ?? {};

@@ -1,4 +1,4 @@
-/** What could be different from what a comparison of radios takes for granted. */
+/** A change to one assumption of the comparison, for sensitivity analysis. */
 import type { FreeSettings } from "../../../scenario/description.ts";
 import { knownCatalogues } from "../../../scenario/known-catalogues.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
@@ -9,9 +9,9 @@ import type { Choice } from "../choice.ts";
 import type { Question } from "../question.ts";
 
 export interface Change {
-  /** Whether it is the same change for all radios. */
+  /** Whether it applies to all radios alike. */
   readonly isOfAll: boolean;
-  /** A setting with its value as assumed, and another. */
+  /** The setting, with its assumed value and the alternative. */
   readonly axis: Choice;
   /** "on Heltec V3 boards". */
   readonly words: string;
@@ -19,7 +19,7 @@ export interface Change {
   readonly proviso?: string;
 }
 
-/** Another board with the radio, twice the distance, and what the radio's devices may be set to otherwise. */
+/** Lists the variations: another board, twice the distance, and other device settings. */
 export function changesOf(way: KnownWay, { world, plant }: Question, fixed: Parameters): readonly Change[] {
   const { board, placement } = world.nodes as FreeSettings;
   const other = Object.entries(knownCatalogues.boards).find(
@@ -67,7 +67,7 @@ export function changesOf(way: KnownWay, { world, plant }: Question, fixed: Para
   ];
 }
 
-/** Conditions that leave one change at a time. */
+/** Exclusion conditions that allow only one variation at a time. */
 export function onlyOne(changes: readonly Change[]): readonly string[] {
   const differs = ({ axis: { path, values } }: Change) => `${path} != ${values[0]}`;
   return changes.flatMap((a, i) => changes.slice(i + 1).map((b) => `${differs(a)} and ${differs(b)}`));

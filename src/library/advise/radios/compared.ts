@@ -1,4 +1,4 @@
-/** All radios compared on one log: which lets batteries last longest, which cannot be used, and what would turn the answer. */
+/** Compares all radios on one log: network lifetime, unusable radios, and changes that would reverse the result. */
 import type { FreeSettings } from "../../../scenario/description.ts";
 import type { ScenarioProblem } from "../../../scenario/problem.ts";
 import { type KnownWay, WAYS } from "../../../scenario/radio-ways.ts";
@@ -12,16 +12,16 @@ import { compareLives } from "./life.ts";
 import { type Candidate, type TriedWay, triedWay } from "./tried.ts";
 import { type Turn, turnsOf } from "./turns.ts";
 
-/** A way that is not compared, and why. */
+/** A radio excluded from the comparison, with the reason. */
 export interface LeftOut {
   readonly way: KnownWay;
   readonly reason: string;
 }
 
 export interface Compared {
-  /** Those that were tried, the best first. */
+  /** The simulated radios, best first. */
   readonly ways: readonly TriedWay[];
-  /** The first of them, and those that do as well; none where none does the work. */
+  /** The best and those tied with it; empty if none meets the reliability target. */
   readonly taken: readonly TriedWay[];
   readonly leftOut: readonly LeftOut[];
   readonly turns: readonly Turn[];
@@ -30,14 +30,14 @@ export interface Compared {
 export interface ComparisonAsked {
   readonly deployment: Deployment;
   readonly mayMiss: number;
-  /** Is told which ways are left out, before anything is simulated. */
+  /** Called with the excluded radios before any simulation. */
   readonly onLeftOut?: (leftOut: readonly LeftOut[]) => void;
 }
 
 /**
- * What is simulated follows from the log and the deployment alone.
- * @param drafted a scenario for the log, as written; files that it names are relative to the scenarios of `runs`
- * @throws {ScenarioError} where no radio can be used
+ * Runs the comparison. The simulations depend only on the log and the deployment.
+ * @param drafted scenario for the log; its paths are relative to the scenarios of `runs`
+ * @throws {ScenarioError} if no radio is usable
  */
 export async function comparedRadios(
   drafted: FreeSettings,
@@ -61,7 +61,7 @@ export async function comparedRadios(
   if (candidates.length === 0) throw new ScenarioError(problems);
   onLeftOut?.(leftOut);
   const tried: TriedWay[] = [];
-  // Networks whose nodes relay take longest.
+  // Multi-hop networks are slowest to simulate.
   const quickFirst = candidates.toSorted((a, b) => Number(!a.way.devices) - Number(!b.way.devices));
   for (const candidate of quickFirst) {
     const found = await triedWay(candidate, mayMiss, runs.asideFor(fileName(candidate.way)));
@@ -84,17 +84,14 @@ function reasonOf({ problems }: ScenarioError): string {
   return `${found}; needed: ${expected}`;
 }
 
-// How far a radio reaches: over one link, by the path loss of the scenario and the radio's own rule for a usable link.
+// Radio range over one link, from the scenario's path loss and the radio's criterion for a usable link.
 
-/** No radio here reaches farther, m. */
+/** Upper bound for all radios here. */
 const FARTHEST_M = 200_000;
-/** Two digits are told. */
+/** Enough for two significant digits. */
 const STEP = 1.02;
 
-/**
- * The distance over which a node on this board still reaches a gateway, m, where nothing stands in the way beside what the path loss counts
- * on average; 0 where it reaches none.
- */
+/** Range from this board to a gateway at mean path loss (no shadowing), in m; 0 if it reaches none. */
 export function reachM(world: FreeSettings, request: Request): number {
   const { pathLoss } = (world.channel ?? {}) as FreeSettings;
   const { shadowing: _shadowing, ...mean } = (pathLoss ?? {}) as FreeSettings;

@@ -1,27 +1,30 @@
-/** Which of two radios lets batteries last longer. */
+/** Network lifetime as the criterion for ranking radios. */
 import type { Arm, Measures } from "../../../experiment/sweep/study.ts";
 import { LIFE_TOLD_MAX, lifeYears, MARGIN, worstLifeYears } from "../../../verdict/need.ts";
 import { failuresIn } from "../../../verdict/order.ts";
 import { typicalOf } from "../../../verdict/spread.ts";
 
-/** What a network with one radio comes to. */
+/** The result of a network with one radio. */
 export interface Life {
-  /** Whether it delivers, and misses no more alarms than allowed. */
+  /** Whether it delivers and stays within the limit on missed alarms. */
   readonly doesWork: boolean;
-  /** Until the first battery is empty in the typical world, as far as lives are told. */
+  /** Time to first node death in the median run, capped at the reporting limit. */
   readonly years: number;
-  /** The same, were all that a scenario leaves open unfavourable. */
+  /** The same with all unspecified parameters at their worst. */
   readonly worstYears: number;
 }
 
 export const NO_LIFE: Life = { doesWork: false, years: 0, worstYears: 0 };
 
-/** Whether a life is as long as any is told. The shelf life of ten years has no leap days. */
+/** Whether a lifetime is at the reporting limit. The ten-year shelf life has no leap days. */
 export function isCutOff(years: number): boolean {
   return years > 0.99 * LIFE_TOLD_MAX;
 }
 
-/** @param world of the arm's, by its position; left out: the typical one */
+/**
+ * Computes an arm's lifetime.
+ * @param world index of a run; by default the median of all
+ */
 export function lifeOf(arm: Arm, mayMiss: number, world?: number): Life {
   const worlds = arm.worlds.filter((_, i) => world === undefined || world === i);
   const typical = (of: (one: Measures) => number | undefined) =>
@@ -35,10 +38,7 @@ export function lifeOf(arm: Arm, mayMiss: number, world?: number): Life {
   };
 }
 
-/**
- * Below 0 where `a` is better, 0 where they do not differ by more than the margin: who does the work, who lasts longer, and who does so in
- * poor conditions.
- */
+/** Negative if `a` is better, 0 if within the margin. Ranks by reliability target, then lifetime, then worst-case lifetime. */
 export function compareLives(a: Life, b: Life, margin = MARGIN): number {
   if (a.doesWork !== b.doesWork) return a.doesWork ? -1 : 1;
   return longer(a.years, b.years, margin) || longer(a.worstYears, b.worstYears, margin);

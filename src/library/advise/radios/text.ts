@@ -1,4 +1,4 @@
-/** A comparison of radios in words: the answer, a table with a line for each, and what to mind; for terminals and as JSON. */
+/** Formats a radio comparison for the terminal and as JSON: conclusion, tables and caveats. */
 import { count, duration } from "../../../../reports/number.ts";
 import { glossaryOf } from "../../../../reports/protocols/names.ts";
 import { amountOf } from "../../../../reports/protocols/sentences.ts";
@@ -17,9 +17,9 @@ import { boardIn, type TriedWay } from "./tried.ts";
 import type { Turn } from "./turns.ts";
 
 export interface ComparedOptions {
-  /** What was taken for granted since nobody said it, each a few words: "8 nodes (--nodes)". */
+  /** Defaults that were applied, as short phrases: "8 nodes (--nodes)". */
   readonly assumed: readonly string[];
-  /** How commands begin here: "npx resonance". */
+  /** Command prefix: "npx resonance". */
   readonly program: string;
 }
 
@@ -96,7 +96,7 @@ export function turnSentence({ words, of, better }: Turn): string {
 function turnWords({ ways, taken, turns }: Compared): readonly string[] {
   if (taken.length === 0 || ways.length < 2) return [];
   if (turns.length > 0) return turns.map(turnSentence);
-  // Changes of those that do as well as the first are not judged, nor is one with which the first fails.
+  // Skip variations of radios tied with the best, and those under which the best fails.
   const [first] = taken as readonly [TriedWay];
   const judged = ways.flatMap((one) => {
     if (one === first) return one.changed.filter(({ life }) => life.doesWork);
@@ -116,7 +116,7 @@ function relayWords(ways: readonly TriedWay[]): readonly string[] {
   });
 }
 
-/** What makes batteries last far shorter than the table says, a sentence each. */
+/** Lists effects that make lifetimes far shorter than tabulated, one sentence each. */
 export function caveatsOf({ ways }: Compared): readonly string[] {
   const worlds = ways.map(({ question }) => question.world);
   if (worlds.length === 0) return [];
@@ -124,7 +124,7 @@ export function caveatsOf({ ways }: Compared): readonly string[] {
   return [...selfDischargeWords(worlds[0]!.battery as FreeSettings, lives), ...bareBoardWords(worlds)];
 }
 
-/** What the figures rest on. */
+/** Explains how the figures were obtained. */
 function basisWords(ways: readonly TriedWay[]): readonly string[] {
   if (ways.length === 0) return [];
   const leastS = Math.min(...ways.map(({ told }) => told.study.durationS));
@@ -140,7 +140,7 @@ function basisWords(ways: readonly TriedWay[]): readonly string[] {
   ];
 }
 
-/** That the table counts fewer alarms than the log has, and why. */
+/** Explains why the table counts fewer alarms than the log has. */
 function alarmWords(ways: readonly TriedWay[]): readonly string[] {
   const { readings, judgingFromUs } = ways[0]!.question;
   const all = readings.alarms.length;
@@ -183,7 +183,6 @@ function reachWords(m: number): string {
   return m < 1000 ? `${m} m` : `${m / 1000} km`;
 }
 
-/** A line for each radio. */
 function tableOf(columns: readonly Column[], ways: readonly TriedWay[]): readonly string[] {
   if (ways.length === 0) return [];
   return alignedLines([columns.map(([heading]) => heading), ...ways.map((one) => columns.map(([, of]) => of(one)))]);
@@ -195,7 +194,10 @@ function settingWords({ way, one, told, question }: TriedWay): string {
   return `Over ${way.name}, nodes send ${sentWords(advice, question)} and ${advice.radio}.`;
 }
 
-/** Plain data; `null` is what nobody knows. @param assumed what was taken for granted, each a few words */
+/**
+ * The comparison as plain data; `null` means unknown.
+ * @param assumed defaults that were applied, as short phrases
+ */
 export function comparedDocument(compared: Compared, assumed: readonly string[]) {
   const { ways, taken, leftOut, turns } = compared;
   return {
@@ -228,7 +230,7 @@ export function comparedDocument(compared: Compared, assumed: readonly string[])
   };
 }
 
-/** Three digits are more than a comparison knows. */
+/** Three digits already exceed the comparison's accuracy. */
 function rounded(years: number): number {
   return Number(years.toPrecision(3));
 }
@@ -236,19 +238,18 @@ function rounded(years: number): number {
 export interface Price {
   readonly amount: number;
   readonly currency: "USD" | "EUR";
-  /** What can be bought for it. */
   readonly product: string;
-  /** Who says so: a site, or a repository of GitHub. */
+  /** A website or GitHub repository. */
   readonly source: string;
   readonly year: number;
 }
 
-/** What boards and gateways cost, where somebody says so. Prices are never guessed, and not converted. */
+/** A published price. Prices are never guessed or converted. */
 function price(amount: number, currency: Price["currency"], product: string, source: string, year: number): Price {
   return { amount, currency, product, source, year };
 }
 
-/** By the boards' names in scenarios. Of a chip, a board that is made for batteries. */
+/** Keyed by board name. A bare chip is priced as a board designed for batteries. */
 const BOARDS = new Map([
   ["esp32", price(11, "EUR", "FireBeetle 2 ESP32-E", "github.com/Torxgewinde/Firebeetle-2-ESP32-E", 2021)],
   ["nrf52840", price(9.9, "USD", "XIAO nRF52840", "github.com/ysoldak/fpvc-gadget", 2023)],
@@ -256,12 +257,12 @@ const BOARDS = new Map([
   ["ruuvitag", price(40, "USD", "RuuviTag", "github.com/wsturner88/signalk-marine-gauge", 2026)],
 ]);
 
-/** By the names of the ways that need a gateway of another kind than their nodes. */
+/** For technologies whose gateway differs from their nodes. */
 const GATEWAYS = new Map([
   ["LoRaWAN", price(69, "USD", "The Things Indoor Gateway", "github.com/TannerGilbert/LoRa-Introduction", 2020)],
 ]);
 
-/** Of one each; `null`: not known. */
+/** Unit prices; `null` if unknown. */
 function pricesOf({ way, question }: TriedWay): {
   readonly board: Price | null;
   readonly gateway: Price | null;

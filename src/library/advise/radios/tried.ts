@@ -1,4 +1,4 @@
-/** One way for readings to travel, tried with a log: its best protocol, and what changes if something else is different. */
+/** Evaluates one radio on a log: finds its best protocol, then varies one assumption at a time. */
 import type { Summary } from "../../../../reports/protocols/summary.ts";
 import type { Arm } from "../../../experiment/sweep/study.ts";
 import type { FreeSettings } from "../../../scenario/description.ts";
@@ -14,42 +14,44 @@ import { passing } from "../thresholds.ts";
 import { type Change, changesOf, onlyOne } from "./changes.ts";
 import { compareLives, type Life, lifeOf, NO_LIFE } from "./life.ts";
 
-/** Samples of all nodes, settings and worlds together in a round, and in a world that judges: a comparison takes some twenty seconds. Own choices. */
+/** Sample budgets per search round (all nodes, settings and seeds) and per confirmation run; a comparison takes about 20 s. Our choices. */
 const SAMPLES = { round: 20_000, world: 10_000 };
-/** Worlds that judge the best protocol, the same for all radios. Own choice. */
+/** Seeds that confirm the best protocol, the same for all radios. Our choice. */
 const WORLDS = 4;
 
-/** Protocols and intervals that nodes on batteries choose among where they relay, which takes long to simulate. Own choices. */
+/** Reduced search space for battery-powered relays, which are slow to simulate. Our choices. */
 const RELAYING = { protocols: ["mqtt", "mqtt-deadband", "deadband", "resonance"], intervals: 3, worlds: 2 };
 
-/** A way that can carry the log's readings. */
+/** A radio that can carry the log's readings. */
 export interface Candidate {
   readonly way: KnownWay;
   readonly question: Question;
-  /** How far a node reaches, m. */
   readonly reachM: number;
 }
 
 export interface TriedWay extends Candidate {
-  /** The best protocol, by the worlds that judged it. */
+  /** The best protocol according to the confirmation runs. */
   readonly told: Recommendation;
   readonly one: Summary;
   readonly life: Life;
-  /** The same in each of these worlds. */
+  /** The lifetime in each of those runs. */
   readonly lives: readonly Life[];
-  /** What it comes to in one world as it is, and with a change. */
+  /** Single-run lifetimes, unchanged and under each variation. */
   readonly asIs: Life;
   readonly changed: readonly { readonly change: Change; readonly life: Life }[];
-  /** The scenario to go on with. */
+  /** Scenario file for follow-up runs. */
   readonly scenario: string;
 }
 
-/** @returns `undefined` where there was no time for it, or nothing could be simulated */
+/**
+ * Runs the search, the confirmation and the variations for one radio.
+ * @returns `undefined` if time ran out or nothing could be simulated
+ */
 export async function triedWay(candidate: Candidate, mayMiss: number, runs: Rounds): Promise<TriedWay | undefined> {
   const { way } = candidate;
   const asked = candidate.question.plant.kind === "batteries" ? shortened(candidate.question) : candidate.question;
   let best = await bestOver(way, asked, runs);
-  // A threshold that misses too much says nothing against the radio: finer ones are tried, and at last the finest.
+  // Missed alarms may be due to the threshold, not the radio: retry with finer ones, then the finest.
   for (const isLast of [false, true]) {
     if (best === undefined || lifeOf(best.one.arm, mayMiss).doesWork) break;
     const { change } = best.told.adviceFor(best.one);
@@ -82,14 +84,14 @@ export async function triedWay(candidate: Candidate, mayMiss: number, runs: Roun
   };
 }
 
-/** Searches for the best protocol and its settings, and lets other worlds judge them. */
+/** Searches for the best protocol and settings, and confirms them on other seeds. */
 async function bestOver(way: KnownWay, question: Question, runs: Rounds) {
   const isRelaying = question.plant.kind === "batteries";
   const looked = await search(question, (text, isNeeded) => runs.run("look", text, { isNeeded }), {
     samples: SAMPLES.round,
-    // One world tells enough where radios sleep.
+    // One seed is enough when radios sleep.
     worlds: isRelaying ? RELAYING.worlds : 1,
-    // What differs little in common conditions may do so in poor ones. Nodes that relay seldom do, and have more to try.
+    // Near ties may differ in poor conditions. With relays they seldom do, and there is more to search.
     isThorough: way.devices !== undefined,
   });
   const [first, ...others] = bestOfEach(looked.arms, question);
@@ -103,7 +105,7 @@ async function bestOver(way: KnownWay, question: Question, runs: Rounds) {
   return one === undefined || !isWhole ? undefined : { question, part, told, one };
 }
 
-/** The same question with thresholds below a change that pass on all of the log's alarms; the finest where there is none. */
+/** Keeps the thresholds below `change` that report all of the log's alarms, or else the finest. */
 function finerThan(change: number, question: Question): Question {
   const choices = question.choices.map((choice) => {
     if (choice.tried === undefined) return choice;
@@ -114,7 +116,7 @@ function finerThan(change: number, question: Question): Question {
   return { ...question, choices };
 }
 
-/** The same question with less to choose. */
+/** Reduces the protocols and settings to choose from. */
 function shortened({ plant, choices, protocols, ...question }: Question): Question {
   const { values, words } = plant.radio;
   const step = Math.ceil(values.length / RELAYING.intervals);
@@ -128,7 +130,7 @@ function shortened({ plant, choices, protocols, ...question }: Question): Questi
   };
 }
 
-/** The board in a question's world. */
+/** The board name in a question's scenario. */
 export function boardIn({ world }: Question): string {
   return String((world.nodes as FreeSettings).board);
 }

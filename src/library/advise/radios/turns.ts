@@ -1,17 +1,17 @@
-/** What would make another radio the better one: chance, another board, another setting, or more distance. */
+/** A condition under which another radio wins: another seed, board or setting, or a longer distance. */
 import { compareLives, type Life, NO_LIFE } from "./life.ts";
 import type { TriedWay } from "./tried.ts";
 
 export interface Turn {
   /** "on Heltec V3 boards". */
   readonly words: string;
-  /** Whom the change is about; `undefined`: all. */
+  /** The radio that the change applies to; `undefined` for all. */
   readonly of: string | undefined;
-  /** Who is better then. */
+  /** The radio that then wins. */
   readonly better: string;
 }
 
-/** One world tells no small differences. Own choice. */
+/** One run cannot resolve small differences. Our choice. */
 const CLEARLY = 0.1;
 
 export function turnsOf(ways: readonly TriedWay[], taken: readonly TriedWay[]): readonly Turn[] {
@@ -30,7 +30,7 @@ function byChance({ lives }: TriedWay, rivals: readonly TriedWay[]): readonly Tu
   });
 }
 
-/** A change of the choice that makes it worse than a rival, or of a rival that makes it better than the choice. */
+/** Variations that drop the winner below another radio, or lift another above it. */
 function byOwnChange(taken: readonly TriedWay[], rivals: readonly TriedWay[]): readonly Turn[] {
   const [first, ...alike] = taken as readonly [TriedWay, ...TriedWay[]];
   const [second] = [...alike, ...rivals];

@@ -1,4 +1,4 @@
-/** Columns that every list of results has, in every form. Swept settings stand between the two groups, metrics after them. */
+/** Fixed columns of every export format. Swept settings go between the two groups, metrics after them. */
 export const COLUMNS_BEFORE = {
   cell: "The combination of swept values, in the order of the sweep, from 0.",
 } as const;

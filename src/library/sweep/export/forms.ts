@@ -1,10 +1,10 @@
-/** The forms in which a sweep's results can be had. */
+/** Streaming export of sweep results as CSV, JSON or Parquet. */
 import { cellText } from "../../../../reports/study/csv.ts";
 import type { ListedMetric, ListedResult, ResultList } from "../../../experiment/sweep/result-list.ts";
 import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 import { parquetOfResults } from "./parquet.ts";
 
-/** Each makes a file piece by piece: the same bytes for the same results, in whatever order they arrived. */
+/** Each yields a file in chunks. The bytes do not depend on the order in which results arrived. */
 export const FORMS = {
   csv: csvOfResults,
   json: jsonOfResults,
@@ -13,10 +13,10 @@ export const FORMS = {
 
 export type Form = keyof typeof FORMS;
 
-/** Characters of a piece of text: few enough to wait for, many enough to be worth a write. Own choice. */
+/** Balances latency against the number of writes. Our choice. */
 export const PIECE = 1 << 18;
 
-/** A sweep's results as CSV (RFC 4180), a piece at a time. */
+/** Yields the results as CSV (RFC 4180). */
 export function* csvOfResults({ parameters, metrics, results }: ResultList): Generator<string> {
   const [settings, paths] = [parameters, metrics].map((columns) => columns.map(({ path }) => path));
   const names = [
@@ -52,7 +52,7 @@ function restOf({ numbers, ...words }: ListedResult, metrics: readonly ListedMet
   return `${rest},${words.simulation}\r\n`;
 }
 
-/** A sweep's results as one JSON document: a list of flat objects, each on a line of its own, a piece at a time. */
+/** Yields the results as a JSON array of flat objects, one per line. */
 function* jsonOfResults({ metrics, results }: ResultList): Generator<string> {
   const names = metrics.map(({ path }) => `,${JSON.stringify(path)}:`);
   let piece = "[";
@@ -67,7 +67,7 @@ function* jsonOfResults({ metrics, results }: ResultList): Generator<string> {
   yield `${piece}\n]\n`;
 }
 
-/** Undefined numbers are `null`. */
+/** Non-finite numbers become `null`. */
 function lineOf(
   { numbers, parameters, cell, ...words }: ListedResult,
   metrics: readonly ListedMetric[],

@@ -1,4 +1,4 @@
-/** A sweep's results as a Parquet file, a row group at a time. */
+/** Exports sweep results as Parquet, one row group at a time. */
 import type { SchemaElement } from "hyparquet";
 import { ByteWriter, type ColumnSource, ParquetWriter } from "hyparquet-writer";
 import { COLUMNS_KEY, withTypedGroups } from "../../../experiment/store/write-table.ts";
@@ -6,7 +6,7 @@ import type { ListedResult, ResultList } from "../../../experiment/sweep/result-
 import { VERSION } from "../../../experiment/version.ts";
 import { COLUMNS_AFTER, COLUMNS_BEFORE, COLUMNS_LAST } from "./columns.ts";
 
-/** Rows of a group: what is being written is in memory, the rest is not. Own choice. */
+/** Only one row group is held in memory. Our choice. */
 const GROUP = 10_000;
 
 const PHYSICAL = {
@@ -21,7 +21,7 @@ interface Column {
   readonly type: keyof typeof PHYSICAL;
   readonly doc: string;
   readonly unit?: string;
-  /** `undefined` where it has none. */
+  /** The column's value in a row, if any. */
   of(result: ListedResult): string | number | boolean | undefined;
 }
 
@@ -38,7 +38,7 @@ export function* parquetOfResults(list: ResultList): Generator<Uint8Array<ArrayB
     kvMetadata: [{ key: COLUMNS_KEY, value: JSON.stringify(Object.fromEntries(meanings)) }],
     createdBy: `resonance-sim version ${VERSION}`,
   });
-  /** What was written since the last time. */
+  /** Returns the bytes written since the last call. */
   const taken = (): Uint8Array<ArrayBuffer> => {
     const bytes = writer.getBytes().slice();
     writer.index = 0;

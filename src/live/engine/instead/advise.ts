@@ -1,4 +1,4 @@
-/** Pages of results are asked about their own scenario: what answers questions about logs is in the simulator's own page alone. */
+/** Stub for report pages, which accept no uploads; only the simulator's own page does. */
 export function isOnLog(): false {
   return false;
 }

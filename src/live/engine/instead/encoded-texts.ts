@@ -1,4 +1,4 @@
-/** Takes the place of `src/library/encoder/encoded-texts.ts` in pages, which run no neural networks. */
+/** Browser stub for `src/library/encoder/encoded-texts.ts`: pages run no neural networks. */
 import { type EncodedText, UnusableEncoderError } from "../../../../models/encoder/encoder-model.ts";
 
 /** @throws EncoderError always */

@@ -1,16 +1,16 @@
-/** Takes the place of `sim/base/hashes.ts` in pages, whose policy allows no WebAssembly. */
+/** Browser replacement for `sim/base/hashes.ts`: the content security policy forbids WebAssembly. */
 import { md5 } from "@noble/hashes/legacy.js";
 import { bytesToHex, concatBytes } from "@noble/hashes/utils.js";
 import { xxh3 } from "./xxh3.ts";
 
-/** 16 hexadecimal digits, of the pieces put together. */
+/** XXH3-64 of the concatenated pieces, as 16 hex digits. */
 export function xxh3Hex(pieces: Iterable<Uint8Array>): string {
   return xxh3(concatBytes(...pieces))
     .toString(16)
     .padStart(16, "0");
 }
 
-/** 32 hexadecimal digits, of the pieces put together. */
+/** MD5 of the concatenated pieces, as 32 hex digits. */
 export function md5Hex(pieces: Iterable<Uint8Array>): string {
   return bytesToHex(md5(concatBytes(...pieces)));
 }

@@ -1,4 +1,6 @@
-/** Takes the place of `hysnappy`, which is WebAssembly, and a page's policy forbids that: the reader of Parquet has a Snappy of its own. */
+/**
+ * Browser replacement for `hysnappy`, whose WebAssembly the content security policy forbids. Uses the Parquet reader's own Snappy decoder.
+ */
 import { snappyUncompress as uncompress } from "hyparquet";
 
 export function snappyUncompress(input: Uint8Array, length: number): Uint8Array {

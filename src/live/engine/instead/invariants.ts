@@ -1,2 +1,2 @@
-/** Takes the place of `src/experiment/invariants/invariants.ts` in pages: only `resonance run --check` asks for it. */
+/** Browser stub for `src/experiment/invariants/invariants.ts`: only `resonance run --check` needs it. */
 export const Invariants = undefined;

@@ -1,4 +1,4 @@
-/** Takes the place of `src/library/long-file.ts` in pages, which hand their files over as texts. */
+/** Browser stub for `src/library/long-file.ts`: pages pass files as strings. */
 
 export const LONGEST_TEXT = Number.POSITIVE_INFINITY;
 

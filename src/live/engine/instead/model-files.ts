@@ -1,6 +1,6 @@
-/** Takes the place of `src/library/encoder/model-files.ts` in pages, which run no neural networks. */
+/** Browser stub for `src/library/encoder/model-files.ts`: pages run no neural networks. */
 
-/** A network is to a page as any other file. */
+/** Treats a network like any other file. */
 export function networkHash(): undefined {
   return undefined;
 }

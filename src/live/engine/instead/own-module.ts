@@ -1,4 +1,4 @@
-/** Takes the place of `src/library/own-module/` in pages, which run no code of users' own. */
+/** Browser stub for `src/library/own-module/`: pages run no user code. */
 import type { Fault } from "../../../scenario/fault.ts";
 import { NO_MODULES } from "../../../scenario/own-modules.ts";
 

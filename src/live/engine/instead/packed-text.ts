@@ -1,4 +1,4 @@
-/** Takes the place of `src/library/packed/packed-text.ts` in pages, which unpack files before they hand them over. */
+/** Browser stub for `src/library/packed/packed-text.ts`: pages unpack files beforehand. */
 
 export function packedText(): undefined {
   return undefined;

@@ -1,2 +1,2 @@
-/** Takes the place of `src/experiment/tables/tabulation.ts` in pages: tables are for the folders of results. */
+/** Browser stub for `src/experiment/tables/tabulation.ts`: only result folders need tables. */
 export const Tabulation = undefined;

@@ -1,9 +1,9 @@
 /**
- * XXH3-64 with seed 0 in plain code (https://github.com/Cyan4973/xxHash/blob/dev/doc/xxhash_spec.md): short inputs in 64-bit numbers,
- * as the document has them; long ones, which may be megabytes, in halves of 32 bits, which are many times as fast.
+ * XXH3-64 with seed 0, without WebAssembly (https://github.com/Cyan4973/xxHash/blob/dev/doc/xxhash_spec.md). Short inputs use BigInt, as in
+ * the specification; long ones use much faster 32-bit arithmetic.
  */
 
-/** The document's default. */
+/** The specification's default secret. */
 const SECRET_HEX =
   "b8fe6c3923a44bbe7c01812cf721ad1cded46de9839097db7240a4a4b7b3671fcb79e64eccc0e578825ad07dccff7221" +
   "b8084674f743248ee03590e6813a264c3c2852bb91c300cb88d0658b1b532ea371644897a20df94e3819ef46a9deacd8" +
@@ -19,7 +19,7 @@ const [P64_1, P64_2, P64_3] = [0x9e3779b185ebca87n, 0xc2b2ae3d27d4eb4fn, 0x16566
 const [P64_4, P64_5] = [0x85ebca77c2b2ae63n, 0x27d4eb2f165667c5n];
 const [MIX_1, MIX_2] = [0x165667919e3779f9n, 0x9fb21c651e98df25n];
 
-/** Longest inputs of each way of hashing, in bytes. */
+/** Maximum input length of each variant, in bytes. */
 const [TINY, SMALL, SHORT, MEDIUM] = [3, 8, 16, 240];
 const STRIPE = 64;
 const STRIPES_A_BLOCK = (secret.length - STRIPE) / 8;
@@ -28,7 +28,7 @@ const wrapped = (value: bigint) => BigInt.asUintN(64, value);
 const read = (view: DataView, at: number) => view.getBigUint64(at, true);
 const secretAt = (at: number) => read(secretView, at);
 
-/** The 128-bit product, its halves folded. */
+/** XOR of the two halves of the 128-bit product. */
 function folded(a: bigint, b: bigint): bigint {
   const product = a * b;
   return wrapped(product) ^ (product >> 64n);
@@ -45,7 +45,7 @@ function avalancheXxh64(value: bigint): bigint {
   return second ^ (second >> 32n);
 }
 
-/** The hash of bytes. */
+/** Returns the XXH3-64 hash. */
 export function xxh3(bytes: Uint8Array): bigint {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const { length } = bytes;
@@ -87,7 +87,7 @@ function swapped(value: bigint): bigint {
   return read(view, 0);
 }
 
-/** 16 bytes with 16 of the secret. */
+/** Mixes 16 input bytes with 16 bytes of the secret. */
 function mixed(view: DataView, at: number, key: number): bigint {
   return folded(read(view, at) ^ secretAt(key), read(view, at + 8) ^ secretAt(key + 8));
 }
@@ -107,7 +107,7 @@ function ofMedium(view: DataView): bigint {
   return avalanche(wrapped(sum + mixed(view, length - 16, 136 - 17)));
 }
 
-/** Eight 64-bit sums, each as its low and its high half. */
+/** Eight 64-bit accumulators, as low and high words. */
 const sums = new Uint32Array(16);
 const START = [P32_3, P64_1, P64_2, P64_3, P64_4, P32_2, P64_5, P32_1];
 
@@ -129,7 +129,7 @@ function ofLong(view: DataView): bigint {
   return avalanche(wrapped(sum));
 }
 
-/** Takes a stripe up: each lane adds its number to its neighbour, and to itself the product of its halves with the secret. */
+/** Accumulates a stripe: each lane's input goes to its neighbour, and the product of its two keyed words to the lane itself. */
 function accumulate(view: DataView, at: number, key: number): void {
   for (let lane = 0; lane < 16; lane += 2) {
     const low = view.getInt32(at + 4 * lane, true);
@@ -147,7 +147,7 @@ function add(lane: number, low: number, high: number): void {
   sums[lane + 1] = sums[lane + 1]! + high + (sum > 0xffff_ffff ? 1 : 0);
 }
 
-/** The upper half of the product of two 32-bit numbers; every step is exact in a double. */
+/** The high word of a 32 × 32-bit product; every step is exact in a double. */
 function highOf(a: number, b: number): number {
   const low = Math.floor(((a & 0xffff) * b) / 0x1_0000);
   return Math.floor(((a >>> 16) * b + low) / 0x1_0000);

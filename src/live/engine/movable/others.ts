@@ -1,4 +1,4 @@
-/** Further settings that decide: how often nodes listen, cells that people buy, how many nodes there are, and what gets lost. */
+/** What-if settings of the network: node count, loss, battery, radio preset, listening interval and relay power. */
 import type { batteryCatalogue } from "../../../../models/battery/catalogue.ts";
 import { cells } from "../../../../models/battery/cells.ts";
 import { parseQuantity, printQuantity } from "../../../scenario/quantity.ts";
@@ -8,7 +8,7 @@ import { isDataRate } from "./relays.ts";
 import { everyWords, roundNumber, roundTime } from "./round.ts";
 import { FACTORS, isAllowed, type Located, locate, ordered, type Readable, stepOf } from "./step.ts";
 
-/** Own choice, as in `resonance sweep --flip`: from an undisturbed channel to one that loses almost every third frame. */
+/** From no interference to losing almost every third frame. Our choice, as in `resonance sweep --flip`. */
 const LOSSES = ["0 %", "10 %", "20 %", "30 %"];
 
 export function countOf(readable: Readable): MovableSetting | undefined {
@@ -23,7 +23,7 @@ export function countOf(readable: Readable): MovableSetting | undefined {
   return ordered({ name: "number of sensors" }, stepOf(String(own), []), others);
 }
 
-/** Losses that come in bursts are left as they are. */
+/** Offers loss rates, except for burst-loss models. */
 export function lossOf(readable: Readable): MovableSetting | undefined {
   const found = locate("channel.loss", readable) ?? locate("topology.link.loss", readable);
   const { kind, rate } = (found?.value ?? {}) as { readonly kind?: string; readonly rate?: string };
@@ -36,7 +36,7 @@ export function lossOf(readable: Readable): MovableSetting | undefined {
   return ordered({ name: "losses by interference" }, stepOf(own, []), others);
 }
 
-/** The scenario's battery, and cells that people buy; `undefined` where no energy is counted. */
+/** Offers the scenario's battery and the catalogue's cells; `undefined` if batteries do not matter. */
 export function batteryOf({ battery, radio, topology, verdict }: Readable): MovableSetting | undefined {
   const { link } = (topology ?? {}) as { readonly link?: { readonly kind?: string; readonly bitRate?: unknown } };
   const isLink = (radio as { readonly kind: string }).kind === "link";
@@ -56,13 +56,13 @@ export function batteryOf({ battery, radio, topology, verdict }: Readable): Mova
   return { name: "battery", isOrdered: false, steps: [stepOf(capacity ?? kind, []), ...steps], own: 0 };
 }
 
-/** LoRaWAN's data rates and the presets of meshes are no choice of each other: they belong to other networks. */
+/** Offers LoRaWAN data rates or mesh presets, whichever family the scenario uses. */
 export function presetOf(readable: Readable): MovableSetting | undefined {
   const isOfNetwork = (name: string, own: string) => isDataRate(name) === isDataRate(own);
   return choiceOf("radio.preset", readable, "radio preset", isOfNetwork);
 }
 
-/** Between machines on a local network. */
+/** Offers the local networks between machines. */
 export function networkOf(readable: Readable): MovableSetting | undefined {
   return choiceOf("topology.link.network", readable, "network");
 }
@@ -83,7 +83,7 @@ function choiceOf(
 
 const NAME = "listening interval";
 const LISTENS = { name: NAME, doing: "Listening" };
-/** By path, in words of who has such nodes. */
+/** Labels by setting path. */
 const INTERVALS: { readonly [path: string]: Pick<MovableSetting, "name" | "doing" | "about"> } = {
   "radio.listening.interval": { ...LISTENS, about: "Nodes sleep in between." },
   "radio.listening.period": { ...LISTENS, about: "Nodes sleep in between." },
@@ -92,17 +92,17 @@ const INTERVALS: { readonly [path: string]: Pick<MovableSetting, "name" | "doing
   "radio.leaves.pollInterval": { name: NAME, doing: "Polling", about: "Sensors sleep, and poll for messages." },
 };
 
-/** Who on a battery sleeps between messages. */
+/** Which battery-powered nodes sleep between messages. */
 export interface Sleepers {
-  /** Nodes that leave relaying to others, or have nobody to relay for. */
+  /** Nodes that do not relay. */
   readonly leaves: boolean;
-  /** Nodes that listen for others now and then. */
+  /** Duty-cycled relays. */
   readonly relays: boolean;
 }
 
 const isOfLeaves = (path: string) => path.startsWith("radio.leaves.");
 
-/** Where nobody relays, how relays would listen decides nothing: what leaves do comes first. */
+/** Offers the listening or poll interval; without sleeping relays, that of the leaves takes precedence. */
 export function listeningOf(readable: Readable, { leaves, relays }: Sleepers): MovableSetting | undefined {
   const paths = Object.keys(INTERVALS).filter((path) => leaves || !isOfLeaves(path));
   const inOrder = relays ? paths : paths.toSorted((a, b) => +isOfLeaves(b) - +isOfLeaves(a));

@@ -1,4 +1,3 @@
-/** Whether nodes that relay for others have sockets: that decides more than the protocol does. */
 import type { WorldSpec } from "../../../../sim/world-spec.ts";
 import type { MovableSetting } from "../../messages.ts";
 import { type Changes, locate, type Readable, stepOf } from "./step.ts";
@@ -9,19 +8,22 @@ interface Powered {
   readonly relays?: unknown;
 }
 
-/** Whether a radio preset is one of LoRaWAN. */
+/** Whether a radio preset is a LoRaWAN data rate. */
 export function isDataRate(preset: string): boolean {
   return /^DR\d+$/u.test(preset);
 }
 
-/** Whether some nodes need others to reach a gateway. @param nodes with relays on the mains */
+/**
+ * Whether some nodes need others to reach a gateway.
+ * @param nodes with mains-powered relays
+ */
 export function hasRelays(nodes: WorldSpec["nodes"]): boolean {
   return nodes.some(({ isLeaf, isGateway }) => !isGateway && isLeaf !== true);
 }
 
 /**
- * The switch between relays on batteries and on the mains; `undefined` where the scenario names them, or none can be. On batteries they
- * check the channel from time to time, where the radio can do so; on the mains they listen.
+ * Offers a switch between battery relays (low-power listening, if supported) and mains relays (always on), which matters more than the
+ * protocol. `undefined` if the scenario names its relays or can have none.
  */
 export function relaysOf(readable: Readable): MovableSetting | undefined {
   const { gateways, mains = "none", relays } = readable.nodes as Powered;
@@ -29,7 +31,7 @@ export function relaysOf(readable: Readable): MovableSetting | undefined {
   const listening = locate("radio.listening", readable);
   const canCheck = listening?.parameter.type === "variant" && "lpl" in listening.parameter.catalogue;
   const { kind: policy } = (listening?.value ?? {}) as { readonly kind?: string };
-  // Over links without a radio all receivers are on, and devices of LoRaWAN talk to gateways only.
+  // Abstract links are always on, and LoRaWAN devices talk only to gateways.
   const mayRelay = canCheck ? policy === "lpl" || policy === "always-on" : kind !== "link" && !isDataRate(preset ?? "");
   if (gateways === 0 || typeof mains !== "string" || relays !== undefined || !mayRelay) return undefined;
   const isOnMains = mains === "relays";

@@ -1,4 +1,4 @@
-/** By how much a reading has to differ from the last one reported. All protocols' thresholds move together: the comparison stays fair. */
+/** What-if setting for the reporting threshold. All protocols' thresholds scale together, to keep the comparison fair. */
 import { settingAt } from "../../../experiment/build/setting-at.ts";
 import { scenarioDescription } from "../../../scenario/description.ts";
 import { parseQuantity } from "../../../scenario/quantity.ts";
@@ -6,22 +6,22 @@ import type { MovableSetting } from "../../messages.ts";
 import { roundNumber } from "./round.ts";
 import { FACTORS, isAllowed, type Located, ordered, type Readable, stepOf } from "./step.ts";
 
-/** A threshold, and the change that it stands for: in the sensor's unit, or as a share. */
+/** A threshold and the change it corresponds to, in the sensor's unit or as a fraction. */
 interface Threshold extends Located {
   readonly own: number;
   readonly unit: string | undefined;
   readonly change: number;
 }
 
-/** Digits that a threshold keeps, as `resonance advise` writes it. */
+/** Significant digits, as in `resonance advise`. */
 const PRECISION = 3;
-/** Changes that differ by less are told as one. Own choice. */
+/** Closer thresholds are shown as one value. Our choice. */
 const ALIKE = 0.02;
 
-/** Beyond it, hardly anything is reported. Own choice. */
+/** Above this, hardly anything is reported. Our choice. */
 const MOST_SHARE = 0.9;
 
-/** @param sensorUnit of the readings, where they have one */
+/** Builds the setting; `undefined` if no protocol has a threshold. */
 export function reportsOf(readable: Readable, sensorUnit: string | undefined): MovableSetting | undefined {
   const { kind, range } = (readable.encoder ?? {}) as { readonly kind?: string; readonly range?: unknown };
   const span = spanOf(range);
@@ -30,7 +30,7 @@ export function reportsOf(readable: Readable, sensorUnit: string | undefined): M
     return { ...one, change: one.own * (isMeaning ? (span ?? 1) : 1) };
   });
   if (found.length === 0) return undefined;
-  // Without a range, vectors differ by a share of what they can.
+  // Without an encoder range, thresholds are fractions of the maximum vector distance.
   const isShare = span === undefined && found.every(({ path }) => path.endsWith("threshold"));
   const shown = isShare ? found : found.filter(({ path }) => span !== undefined || !path.endsWith("threshold"));
   const [least, most] = [Math.min, Math.max].map((pick) => pick(...shown.map(({ change }) => change))) as [
@@ -52,7 +52,7 @@ export function reportsOf(readable: Readable, sensorUnit: string | undefined): M
     const round = roundNumber(least * wanted);
     const factor = (isShare ? Math.min(MOST_SHARE, round) : round) / least;
     const values = found.map(({ own }) => Number((own * factor).toPrecision(PRECISION)));
-    // Nothing is farther apart than the whole range.
+    // A semantic threshold cannot exceed the whole range.
     const isPossible = found.every(({ parameter, path }, i) =>
       path.endsWith("threshold") ? values[i]! < 1 : isAllowed(values[i]!, parameter),
     );
@@ -73,7 +73,7 @@ function wordsFor(isShare: boolean, isOfTexts: boolean): Pick<MovableSetting, "n
   return { ...words, about: "Nodes are silent while readings stay closer to the last one reported." };
 }
 
-/** From the lowest to the highest value that an encoder tells apart; `undefined` where it has no such range. */
+/** Width of the encoder's range, if it has one. */
 function spanOf(range: unknown): number | undefined {
   if (!Array.isArray(range)) return undefined;
   const [low, high] = range.map((end) => parseQuantity("sensor", end));
@@ -87,7 +87,7 @@ function thresholdsIn({ protocols }: Readable): readonly Omit<Threshold, "change
     ["delta", "report.delta", "threshold", "report.threshold"].flatMap((path) => {
       const setting = settingAt(path.split("."), catalogue[entry.kind].parameters, entry);
       const parsed = setting && parseQuantity("sensor", String(setting.value));
-      // Of texts, a delta of 0 leaves out those that are the same: there is nothing to scale.
+      // A delta of 0 suppresses identical texts and cannot be scaled.
       if (!parsed?.ok || parsed.value === 0) return [];
       return [{ path: `protocols.${name}.${path}`, ...setting!, own: parsed.value, unit: parsed.unit }];
     }),

@@ -1,20 +1,18 @@
-/** Round numbers, as people choose them. */
 import { printQuantity } from "../../../scenario/quantity.ts";
 
 const MS = 1000;
 const S = 1000 * MS;
 const MIN = 60 * S;
 const H = 60 * MIN;
-/** Times that people choose, µs. Own choice: halves and doubles of what boards and standards have, rounded. */
+/** Our choice: rounded halves and doubles of the values in boards and standards. */
 const TIMES_US = [
   ...[1, 2, 4, 5, 8, 10, 15, 20, 30, 40, 60, 80, 100, 125, 150, 200, 250, 300, 400, 500, 600, 800].map((n) => n * MS),
   ...[1, 1.5, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30, 40].map((n) => n * S),
   ...[1, 2, 3, 4, 5, 8, 10, 15, 20, 30, 40].map((n) => n * MIN),
   ...[1, 2, 3, 4, 6, 8, 12, 24].map((n) => n * H),
 ];
-/** The same of other numbers: the first two digits. */
 const DIGITS = [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10];
-/** Who hears of 4 minutes thinks of 236 s, too. */
+/** 236 s is shown as 4 min. */
 const ALIKE = 0.02;
 
 export function roundTime(us: number): number {
@@ -26,7 +24,7 @@ export function roundNumber(value: number): number {
   return Number(`${nearest(value / 10 ** power, DIGITS)}e${power}`);
 }
 
-/** By their ratio. */
+/** Nearest by ratio. */
 function nearest(value: number, numbers: readonly number[]): number {
   const off = (one: number) => Math.max(one / value, value / one);
   return numbers.reduce((best, one) => (off(one) < off(best) ? one : best));
@@ -38,7 +36,7 @@ const ONCE = new Map([
   [H, "once an hour"],
 ]);
 
-/** "every 125 ms", "once a second", "every 4 min" for 236 s. */
+/** Formats an interval: "every 125 ms", "once a second", "every 4 min" for 236 s. */
 export function everyWords(us: number): string {
   const round = roundTime(us);
   const told = Math.abs(us - round) <= ALIKE * round ? round : us;

@@ -1,4 +1,4 @@
-/** Steps of settings, as pages and commands have them. */
+/** Helpers that build the steps of what-if settings from round values. */
 import type { Parameter } from "../../../../sim/base/parameters.ts";
 import { type FoundSetting, settingAt } from "../../../experiment/build/setting-at.ts";
 import { quoted } from "../../../library/command.ts";
@@ -6,15 +6,14 @@ import { scenarioDescription } from "../../../scenario/description.ts";
 import type { Scenario } from "../../../scenario/resolved.ts";
 import type { MovableSetting, SettingStep } from "../../messages.ts";
 
-/** Own choice: halves and doubles, which people reckon with. */
+/** Our choice: halves and doubles are easy to reason about. */
 export const FACTORS = [0.25, 0.5, 1, 2, 4];
 
 export type Readable = Scenario["readable"];
-/** A setting with the place that it has. */
 export interface Located extends FoundSetting {
   readonly path: string;
 }
-/** What a step changes, by path; `null` takes a setting out. */
+/** Values by path; `null` removes a setting. */
 export type Changes = readonly (readonly [path: string, value: string | number | null])[];
 
 export function locate(path: string, readable: Readable): Located | undefined {
@@ -22,13 +21,13 @@ export function locate(path: string, readable: Readable): Located | undefined {
   return found && { path, ...found };
 }
 
-/** Without a space between a number and its unit: fewer words need quotes in a shell. */
+/** Creates a step. Units follow their numbers without a space, to avoid shell quoting. */
 export function stepOf(label: string, changes: Changes): SettingStep {
   const set = changes.map(([path, value]) => `${path}=${String(value).replace(/^([\d.]+) (?=\S+$)/u, "$1")}`);
   return { label, set, typed: set.map((one) => ` --set ${quoted(one)}`).join("") };
 }
 
-/** Steps from small to large around the scenario's own; `undefined` where there is no other. */
+/** Creates a setting with ascending steps around the scenario's own; `undefined` if there is no other step. */
 export function ordered(
   words: Pick<MovableSetting, "name" | "doing" | "about">,
   own: SettingStep,
@@ -47,7 +46,7 @@ interface Bounds {
   readonly maximum?: number;
 }
 
-/** Whether a setting may have this number, in the unit that models receive. */
+/** Whether a value, in the model's unit, is within a parameter's bounds. */
 export function isAllowed(value: number, parameter: Parameter): boolean {
   const { minimum = -Infinity, exclusiveMinimum = -Infinity, maximum = Infinity } = parameter as Bounds;
   return value >= minimum && value > exclusiveMinimum && value <= maximum;

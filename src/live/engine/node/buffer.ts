@@ -1,4 +1,4 @@
-/** `node:buffer` of a page. */
+/** Browser shim for `node:buffer`. */
 export { Buffer } from "buffer/index.js";
 
 export function isUtf8(bytes: Uint8Array): boolean {

@@ -1,4 +1,4 @@
-/** `node:crypto` of a page: SHA-256, at once, which the browser's own gives only by promises. */
+/** Browser shim for `node:crypto`: synchronous SHA-256, since Web Crypto is asynchronous. */
 import { sha256 } from "@noble/hashes/sha2.js";
 
 export function createHash(name: string) {

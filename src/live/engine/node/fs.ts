@@ -1,9 +1,12 @@
-/** `node:fs` of a page: the files that the page gave, to be read. */
+/** Browser shim for `node:fs`: a read-only, in-memory file system. */
 import { resolve } from "./path.ts";
 
 const files = new Map<string, Uint8Array>();
 
-/** From now on these are all files there are. @param given texts by their names */
+/**
+ * Replaces all files.
+ * @param given contents by path
+ */
 export function setFiles(given: { readonly [path: string]: string }): void {
   files.clear();
   for (const [path, text] of Object.entries(given)) files.set(resolve(path), new TextEncoder().encode(text));

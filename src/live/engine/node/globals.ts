@@ -1,4 +1,4 @@
-/** Globals of Node that the simulator and its libraries use. Imported first, so that all others find them. */
+/** Browser shim for Node's globals. Must be imported first. */
 import { Buffer } from "buffer/index.js";
 import { ROOT } from "./path.ts";
 

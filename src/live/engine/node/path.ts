@@ -1,10 +1,10 @@
-/** `node:path` of a page: names of files as on Linux, in a file system that has nothing but what the page gave. */
+/** Browser shim for `node:path`, with POSIX semantics. */
 
 export const sep = "/";
-/** Where everything lies. */
+/** Also the working directory. */
 export const ROOT = "/";
 
-/** An absolute path without ".", ".." and doubled slashes. */
+/** Returns a normalised absolute path. */
 export function resolve(...parts: readonly string[]): string {
   const from = parts.findLastIndex((part) => part.startsWith(sep));
   const steps: string[] = [];

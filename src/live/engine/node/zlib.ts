@@ -1,4 +1,4 @@
-/** `node:zlib` of a page: CRC-32, and no compression. */
+/** Browser shim for `node:zlib`: CRC-32 only, no compression. */
 import { Refusal } from "../refusal.ts";
 
 /** IEEE 802.3, reflected. */
@@ -10,7 +10,10 @@ const table = Uint32Array.from({ length: 256 }, (_, byte) => {
   return rest;
 });
 
-/** @param before the sum over what came before */
+/**
+ * Computes CRC-32.
+ * @param before the CRC of the preceding data
+ */
 export function crc32(data: string | Uint8Array, before = 0): number {
   const bytes = typeof data === "string" ? new TextEncoder().encode(data) : data;
   let sum = ~before;

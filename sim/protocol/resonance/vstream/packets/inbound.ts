@@ -1,22 +1,21 @@
-/** The receiving end of a connection: acknowledges packets, and hands each frame over once, in the order of sending or as it comes. */
+/** Receiving side: acknowledges packets and delivers each frame once, in send order or on arrival. */
 import { encodeAcknowledgement, type FramePacket, WINDOW } from "./packet.ts";
 import { ACKNOWLEDGE_AFTER_US } from "./round-trip.ts";
 
-/** RFC 9000, clause 13.2.2: an acknowledgement after every second packet. */
+/** RFC 9000, 13.2.2: acknowledge every second packet. */
 const PACKETS_TO_ACKNOWLEDGE = 2;
 
-/** As plain data. */
 export type InboundState = {
   readonly connection: number;
-  /** Ordinal of the first frame that has not come. */
+  /** Ordinal of the first missing frame. */
   readonly next: number;
-  /** Frames beyond that; null where handed over. */
+  /** Frames received beyond `next`; null once delivered. */
   readonly beyond: readonly (readonly [ordinal: number, frame: Uint8Array | null])[];
-  /** Numbers of the packets that came last, the highest first. */
+  /** Most recent packet numbers, highest first. */
   readonly numbers: readonly number[];
   /** Packets since the last acknowledgement. */
   readonly unsaid: number;
-  /** When they are acknowledged at the latest, local time in µs. */
+  /** Acknowledgement deadline in local time. */
   readonly dueUs: number | null;
 };
 
@@ -29,7 +28,7 @@ export class Inbound {
   readonly #acknowledge: (packet: Uint8Array) => void;
   #s: InboundState;
 
-  /** @param isOrdered as TCP: a frame waits for all that were sent before it */
+  /** @param isOrdered deliver in order, as TCP does */
   constructor(isOrdered: boolean, acknowledge: (packet: Uint8Array) => void, state = freshInbound(0)) {
     this.#isOrdered = isOrdered;
     this.#acknowledge = acknowledge;
@@ -40,14 +39,14 @@ export class Inbound {
     return this.#s;
   }
 
-  /** Returns the frames that are there for use now. */
+  /** Returns the frames that can now be delivered. */
   hear(packet: FramePacket, nowUs: number): readonly Uint8Array[] {
     if (packet.connection !== this.#s.connection) this.#s = freshInbound(packet.connection);
     this.#count(packet.number, nowUs);
     return this.#take(packet);
   }
 
-  /** Acknowledges what came, if it is due. */
+  /** Sends the delayed acknowledgement if due. */
   onTimer(nowUs: number): void {
     const { dueUs, connection, numbers } = this.#s;
     if (dueUs === null || dueUs > nowUs) return;
@@ -55,7 +54,7 @@ export class Inbound {
     this.#acknowledge(encodeAcknowledgement(connection, numbers));
   }
 
-  /** Packets out of order are acknowledged at once, so that losses are known soon (RFC 9000, clause 13.2.1). */
+  /** Out-of-order packets are acknowledged at once to speed up loss detection (RFC 9000, 13.2.1). */
   #count(number: number, nowUs: number): void {
     const { numbers: before, dueUs } = this.#s;
     const isNext = number === (before[0] ?? -1) + 1;
@@ -79,7 +78,7 @@ export class Inbound {
       if (held) ready.push(held);
       beyond.delete(from);
     };
-    // What the sender counts as acknowledged came before this node forgot it.
+    // Frames below `oldest` were acknowledged before this node lost its state.
     for (const skipped of [...beyond.keys()].sort((a, b) => a - b)) if (skipped < oldest) handOver(skipped);
     next = Math.max(next, oldest);
     while (beyond.has(next)) handOver(next++);

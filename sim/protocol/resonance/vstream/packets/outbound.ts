@@ -1,35 +1,37 @@
 /**
- * The sending end of a connection: repeats what is lost, as QUIC finds out (RFC 9002, clause 6). A frame that is sent again has a
- * new packet number. There is no congestion control: links here lose frames by chance, not because they are full.
+ * Sending side: retransmits with QUIC's loss detection (RFC 9002, 6), under a new packet number. There is no congestion control, because
+ * losses on these links are random, not caused by congestion.
  */
 import { type Acknowledgement, encodePacket, WINDOW } from "./packet.ts";
 import { INITIAL_ROUND_TRIP, lossDelayUs, measured, type RoundTrip, timeoutUs } from "./round-trip.ts";
 
-/** kPacketThreshold: a packet is lost once one sent so many later has arrived. */
+/** kPacketThreshold: the reordering, in packets, at which a packet is declared lost. */
 const PACKET_THRESHOLD = 3;
 
 type Numbered = { readonly ordinal: number; readonly frame: Uint8Array };
 type Flying = { readonly number: number; readonly ordinal: number; readonly sentAtUs: number };
 
-/** As plain data. */
 export type OutboundState = {
   readonly connection: number;
   readonly nextNumber: number;
   readonly nextOrdinal: number;
-  /** Not acknowledged yet, in their order. */
+  /** Unacknowledged, in order. */
   readonly frames: readonly Numbered[];
-  /** In the order of sending. */
+  /** Packets in flight, in send order. */
   readonly flying: readonly Flying[];
-  /** Frames for which there was no room in the window. */
+  /** Frames waiting for room in the window. */
   readonly waiting: readonly (readonly [frame: Uint8Array, token: number])[];
   /** The highest number acknowledged. */
   readonly highest: number;
   readonly roundTrip: RoundTrip;
-  /** In a row. */
+  /** Consecutive timeouts. */
   readonly timeouts: number;
 };
 
-/** @param connection drawn by chance */
+/**
+ * Creates the state of a new connection.
+ * @param connection a random ID
+ */
 export function freshOutbound(connection: number): OutboundState {
   return {
     ...{ connection, nextNumber: 0, nextOrdinal: 0, frames: [], flying: [], waiting: [] },
@@ -41,7 +43,7 @@ export class Outbound {
   readonly #send: (packet: Uint8Array, token: number | undefined) => void;
   #s: OutboundState;
 
-  /** @param send hands a packet over, with the token of the frame in it; without one, the frame is sent again */
+  /** @param send transmits a packet with its frame's token; retransmissions have no token */
   constructor(state: OutboundState, send: (packet: Uint8Array, token: number | undefined) => void) {
     this.#s = state;
     this.#send = send;
@@ -51,7 +53,7 @@ export class Outbound {
     return this.#s;
   }
 
-  /** When something is to be done, local time in µs, or undefined. */
+  /** The next timer deadline in local time, if any. */
   get dueUs(): number | undefined {
     const { flying, highest, roundTrip, timeouts } = this.#s;
     const overtaken = flying.find(({ number }) => number < highest);
@@ -76,7 +78,7 @@ export class Outbound {
       frames: frames.filter(({ ordinal }) => !arrived.has(ordinal)),
       flying: flying.filter(({ ordinal }) => !arrived.has(ordinal)),
       highest: Math.max(highest, last.number),
-      // Of the highest only: the others may have waited for their acknowledgement.
+      // Sample the RTT from the highest only: the others may include ACK delay.
       roundTrip: last.number === numbers[0] ? measured(roundTrip, nowUs - last.sentAtUs) : roundTrip,
       timeouts: 0,
     };
@@ -84,7 +86,6 @@ export class Outbound {
     this.#fill(nowUs);
   }
 
-  /** Does what is due. */
   onTimer(nowUs: number): void {
     const { dueUs } = this;
     if (dueUs === undefined || dueUs > nowUs) return;
@@ -93,7 +94,7 @@ export class Outbound {
     this.#launch(this.#s.frames[0], undefined, nowUs);
   }
 
-  /** Returns whether anything was lost. */
+  /** Retransmits lost packets; returns whether there were any. */
   #repeatLost(nowUs: number): boolean {
     const { flying, frames, highest, roundTrip } = this.#s;
     const sentBeforeUs = nowUs - lossDelayUs(roundTrip);
@@ -104,7 +105,7 @@ export class Outbound {
     return lost.length > 0;
   }
 
-  /** Sends what waits, as far as the window allows. */
+  /** Sends waiting frames while the window has room. */
   #fill(nowUs: number): void {
     for (;;) {
       const { waiting, nextOrdinal: ordinal, frames } = this.#s;

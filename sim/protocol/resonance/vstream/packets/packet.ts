@@ -1,7 +1,7 @@
 /**
- * The packets that carry frames of streams where the transport sees to losses: a number for each transmission, as in QUIC, and one
- * for each frame, which stays when it is sent again. Their first byte tells them from V-Frames, and they end with a CRC as those do:
- * one wrong number would spoil a connection for good.
+ * Wire format of the reliable transport for stream frames. As in QUIC, each transmission has a new packet number, while a frame keeps its
+ * ordinal. The first byte distinguishes packets from V-Frames. Both end with a CRC: one corrupt number would break a connection
+ * permanently.
  */
 import { crc32 } from "node:zlib";
 import { CRC_BYTES, VERSION } from "../../vframe/layout.ts";
@@ -10,22 +10,23 @@ import { StreamError } from "../stream-error.ts";
 const KIND = { frame: VERSION + 1, acknowledgement: VERSION + 2 } as const;
 /** kind u8 · connection u32 · number u32 · ordinal u32 · window u8, little-endian. */
 const HEADER_BYTES = 14;
-/** What a packet has beside its frame. */
 export const PACKET_BYTES = HEADER_BYTES + CRC_BYTES;
 /** kind u8 · connection u32 · highest u32 · bits of those before it · crc32 u32. */
 const ACKNOWLEDGEMENT_BYTES = 17 + CRC_BYTES;
 const BITS_AT = 9;
-/** Frames under way at a time, and packets that an acknowledgement tells of. Own choice: it is no limit to the states that fit a link. */
+/**
+ * Maximum frames in flight, and packets covered by one acknowledgement. Our choice: large enough not to limit the states that fit a link.
+ */
 export const WINDOW = 64;
 
 export interface FramePacket {
   readonly kind: "frame";
-  /** Drawn by the sender: one that restarts counts from 0 in another. */
+  /** Random ID; a sender that restarts draws a new one and counts from 0. */
   readonly connection: number;
-  /** Of this transmission. */
+  /** Packet number, new for each transmission. */
   readonly number: number;
   readonly ordinal: number;
-  /** Of the oldest frame that is not acknowledged. */
+  /** Ordinal of the oldest unacknowledged frame. */
   readonly oldest: number;
   readonly frame: Uint8Array;
 }
@@ -33,11 +34,11 @@ export interface FramePacket {
 export interface Acknowledgement {
   readonly kind: "acknowledgement";
   readonly connection: number;
-  /** Numbers of packets that came, the highest first. */
+  /** Received packet numbers, highest first. */
   readonly numbers: readonly number[];
 }
 
-/** Whether bytes are a packet, and not a V-Frame by itself. */
+/** Whether the bytes are a packet rather than a bare V-Frame. */
 export function isPacket(bytes: Uint8Array): boolean {
   return bytes[0] === KIND.frame || bytes[0] === KIND.acknowledgement;
 }
@@ -54,7 +55,10 @@ export function encodePacket({ connection, number, ordinal, oldest, frame }: Omi
   return signed(bytes);
 }
 
-/** @param numbers the highest first; those too far below it are left out */
+/**
+ * Encodes an acknowledgement.
+ * @param numbers highest first; those outside the window are omitted
+ */
 export function encodeAcknowledgement(connection: number, numbers: readonly number[]): Uint8Array {
   const bytes = new Uint8Array(ACKNOWLEDGEMENT_BYTES);
   const view = new DataView(bytes.buffer);
@@ -68,14 +72,17 @@ export function encodeAcknowledgement(connection: number, numbers: readonly numb
   return signed(bytes);
 }
 
-/** With the CRC of all bytes before it at the end. */
+/** Writes the trailing CRC. */
 function signed(bytes: Uint8Array): Uint8Array {
   const end = bytes.length - CRC_BYTES;
   new DataView(bytes.buffer).setUint32(end, crc32(bytes.subarray(0, end)), true);
   return bytes;
 }
 
-/** @throws StreamError `bad-control` */
+/**
+ * Decodes a packet.
+ * @throws StreamError `bad-control`
+ */
 export function decodePacket(bytes: Uint8Array): FramePacket | Acknowledgement {
   const isFrame = bytes[0] === KIND.frame;
   if (isFrame ? bytes.length <= PACKET_BYTES : bytes.length !== ACKNOWLEDGEMENT_BYTES)

@@ -1,13 +1,13 @@
-/** The connections of a node with its neighbours: frames go in packets, and none is lost. */
+/** QUIC-like reliable transport between a node and its neighbours: acknowledgements, loss detection and retransmission. */
 import type { Address, Host } from "../../../../host.ts";
 import { Inbound, type InboundState } from "./inbound.ts";
 import { freshOutbound, Outbound, type OutboundState } from "./outbound.ts";
 import { decodePacket } from "./packet.ts";
 
-/** Numbers of connections have 32 bits. */
+/** Connection IDs have 32 bits. */
 const CONNECTIONS = 4_294_967_296;
 
-/** As plain data. */
+/** Serialisable state of all connections. */
 export type PacketsState = {
   readonly outbound: readonly (readonly [to: Address, state: OutboundState])[];
   readonly inbound: readonly (readonly [from: Address, state: InboundState])[];
@@ -21,9 +21,9 @@ export class Packets {
   readonly #inbound: Map<Address, Inbound>;
 
   /**
-   * @param timer of the host, which belongs to these connections
-   * @param isOrdered whether a lost frame holds up those behind it, as with TCP
-   * @param state what {@link snapshot} gave before
+   * @param timer the host timer reserved for this transport
+   * @param isOrdered whether a lost frame blocks later ones, as in TCP
+   * @param state a saved {@link snapshot}
    */
   constructor(host: Host, timer: number, isOrdered: boolean, state: PacketsState = { outbound: [], inbound: [] }) {
     this.#host = host;
@@ -33,7 +33,7 @@ export class Packets {
     this.#inbound = new Map(state.inbound.map(([from, one]) => [from, this.#inboundFrom(from, one)]));
   }
 
-  /** As the host's `send`; the outcome comes once there was room in the window. */
+  /** Like the host's `send`; the outcome is reported once the window has room. */
   send(to: Address, frame: Uint8Array, token: number): void {
     const known = this.#outbound.get(to);
     const outbound = known ?? this.#outboundTo(to, freshOutbound(Math.floor(this.#host.random() * CONNECTIONS)));
@@ -42,7 +42,10 @@ export class Packets {
     this.setTimer();
   }
 
-  /** Returns the frames that are there for use now. @throws StreamError */
+  /**
+   * Receives a packet and returns the frames that can be delivered.
+   * @throws StreamError
+   */
   hear(bytes: Uint8Array, from: Address): readonly Uint8Array[] {
     const packet = decodePacket(bytes);
     const nowUs = this.#host.clockUs();
@@ -63,7 +66,7 @@ export class Packets {
     this.setTimer();
   }
 
-  /** For what is due first; also after a restart. */
+  /** Arms the timer for the earliest deadline; also call it after a restart. */
   setTimer(): void {
     const due = [
       ...[...this.#inbound.values()].map(({ state }) => state.dueUs ?? Number.POSITIVE_INFINITY),

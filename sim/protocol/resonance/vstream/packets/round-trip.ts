@@ -1,4 +1,4 @@
-/** How long QUIC waits before it takes a packet for lost: RFC 9002, clauses 5.3, 6.1.2 and 6.2.1. TCP with RACK does it alike (RFC 8985). */
+/** RTT estimation and loss timers: RFC 9002, 5.3, 6.1.2 and 6.2.1. TCP with RACK is similar (RFC 8985). */
 
 /** kInitialRtt. */
 const INITIAL_US = 333_000;
@@ -11,10 +11,8 @@ export const ACKNOWLEDGE_AFTER_US = 25_000;
 /** RFC 6298, clause 2.5: an upper bound of the timeout. */
 const TIMEOUT_MAX_US = 60_000_000;
 
-/** As plain data, µs. */
 export type RoundTrip = { readonly latestUs: number; readonly smoothedUs: number; readonly variationUs: number };
 
-/** Before anything was measured. */
 export const INITIAL_ROUND_TRIP: RoundTrip = { latestUs: 0, smoothedUs: INITIAL_US, variationUs: INITIAL_US / 2 };
 
 export function measured({ latestUs, smoothedUs, variationUs }: RoundTrip, roundTripUs: number): RoundTrip {
@@ -26,12 +24,15 @@ export function measured({ latestUs, smoothedUs, variationUs }: RoundTrip, round
   };
 }
 
-/** So long after it was sent, a packet is lost if a later one has arrived. */
+/** Time threshold after which a packet is declared lost if a later one was acknowledged. */
 export function lossDelayUs({ latestUs, smoothedUs }: RoundTrip): number {
   return Math.ceil(Math.max(GRANULARITY_US, TIME_THRESHOLD * Math.max(latestUs, smoothedUs)));
 }
 
-/** So long after the last packet, the sender asks for a sign by sending again. @param times how often it did so in a row */
+/**
+ * Probe timeout (PTO), counted from the last packet sent.
+ * @param times consecutive timeouts so far
+ */
 export function timeoutUs({ smoothedUs, variationUs }: RoundTrip, times: number): number {
   let timeout = smoothedUs + Math.max(GRANULARITY_US, 4 * variationUs) + ACKNOWLEDGE_AFTER_US;
   for (let n = 0; n < times && timeout < TIMEOUT_MAX_US; n++) timeout *= 2;
